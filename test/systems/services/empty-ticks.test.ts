@@ -1,4 +1,4 @@
-/** A run passes its empty ticks at once, unless it has an improviser, which is asked in each tick. */
+/** A run passes its empty ticks at once, unless it may have to save a snapshot in any of them. */
 import test from 'ava';
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
 import { loadTestcase } from '../../../src/runner/open/load.ts';
@@ -48,5 +48,5 @@ for (const [what, [client, fields, stopTick]] of Object.entries(CASES))
         const { digest, world } = simulate(scenario, {}, { ...options, ...(stopTick && { stopTick }) });
         return [`${digest}`, world.now];
       });
-    t.deepEqual(await play({}), await play({ improvise: () => [] }));
+    t.deepEqual(await play({}), await play({ snapshotTicks: new Set() }));
   });

@@ -1,6 +1,6 @@
 import type { ExecutionContext } from 'ava';
 import { runInMacrotask } from '../../../../src/base/os/run-in-macrotask.ts';
-import { runAndJudge } from '../../../../src/runner/run/judge-run.ts';
+import { simulate } from '../../../../src/runner/run/simulate.ts';
 import type { Act } from '../../../../src/sim/scenario/act.ts';
 import type { Scenario } from '../../../../src/sim/scenario/scenario.ts';
 import { loadCluster } from '../small-cluster.ts';
@@ -14,17 +14,19 @@ export function loadPlan(t: ExecutionContext, service: string, faults: string, f
 export async function play(scenario: Scenario, improvised: readonly Act[] = []) {
   const [log, ticks, points]: [string[], number[], Set<string>] = [[], [], new Set()];
   const { digest } = await runInMacrotask(() =>
-    runAndJudge(
+    simulate(
       scenario,
-      (event) => {
-        const fact = event.kind === 'noted' ? event.note : event;
-        if (!/^(said|warned|process-killed|host-crashed|crash-point-reached)$/.test(fact.kind)) return;
-        log.push(`${event['node']} ${fact['text'] ?? fact['point'] ?? fact.kind}`);
-        ticks.push(event.tick);
+      {
+        onEvent: (event) => {
+          const fact = event.kind === 'noted' ? event.note : event;
+          if (!/^(said|warned|process-killed|host-crashed|crash-point-reached)$/.test(fact.kind)) return;
+          log.push(`${event['node']} ${fact['text'] ?? fact['point'] ?? fact.kind}`);
+          ticks.push(event.tick);
+        },
+        sockets: { record: () => {}, findsOrigins: false, onCrashPoint: (_, point) => points.add(point) },
       },
-      { record: () => {}, findsOrigins: false, onCrashPoint: (_, point) => points.add(point) },
       { improvise: (tick) => improvised.filter(({ at }) => at === tick) },
     ),
   );
-  return { digest, log, ticks, points: [...points] };
+  return { digest: `${digest}`, log, ticks, points: [...points] };
 }
