@@ -40,10 +40,17 @@ import type { Host } from '../../sim/world/host.ts';
 import { firstNodeId } from '../../sim/world/node-ids.ts';
 import type { World } from '../../sim/world/world.ts';
 import type { KernelNode } from './kernel-node.ts';
+import {
+  createActionCall,
+  createWorkloadCall,
+  LEADS_CALL,
+  TRIAL_DELETE_CALL,
+} from './workload/adapter-calls.ts';
 import { AdapterWatches } from './workload/adapter-watches.ts';
 import { completeReply, type Reply, TIMED_OUT } from './workload/replies.ts';
 import type { Start } from './workload/sender.ts';
 import { toCallStart, WorkloadSender } from './workload/sender.ts';
+import { describeUntested } from './workload/untested.ts';
 
 export type HostService = 'serves' | 'refuses' | 'silent';
 
@@ -54,15 +61,6 @@ const RESENDING_CLIENTS = 10_000;
 
 /** The pauses by which a baseline finds the ends of a greeting and a response do not count as the store's time. */
 const FRAMING_PAUSE_TICKS = 5000;
-
-const LEADS_CALL: AdapterCall<boolean> = {
-  name: 'leads',
-  fields: {},
-  toOutcome: (result, reject) =>
-    typeof result === 'boolean' ? result : reject('true if the host leads, and false if not'),
-  ifThrown: false,
-  ifMissing: false,
-};
 
 /**
  * Sends the operations of a workload on services. They leave from the workload's own hosts, and so cross the
@@ -228,16 +226,8 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
       this.reply(host, requestId(request), servedBy ? { kind: 'ok', value } : TIMED_OUT.answer, { servedBy });
   }
 
-  /** Finds out by the deletion of a key that nothing uses. */
   hasDeleteFunction(host: number): Script<boolean> {
-    const call = {
-      name: 'delete',
-      fields: { key: 'k0r' },
-      toOutcome: () => true,
-      ifThrown: true,
-      ifMissing: false,
-    };
-    return this.#sender.sendAside(host, toCallStart(call), true);
+    return this.#sender.sendAside(host, toCallStart(TRIAL_DELETE_CALL), true);
   }
 
   override openWatch(host: number, watch: number, request: WatchRequest): void {
@@ -274,16 +264,10 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
   /** Calls the adapter's function for an action, and returns why it has failed. */
   callAction(name: string, host: number, timeoutTicks: number): Script<string | undefined> {
     const names = nameServiceHosts(this.#scenario.hosts);
-    const call: AdapterCall<string | undefined> = {
-      name,
-      fields: { hosts: this.members.listTargets().flatMap((member) => names[member - 1] ?? []) },
-      toOutcome: (result) => (result === false ? `${name} returns false` : undefined),
-      ifThrown: undefined,
-      fromError: String,
-    };
+    const members = this.members.listTargets().flatMap((member) => names[member - 1] ?? []);
     return this.#sender.sendAside(
       host,
-      toCallStart(call),
+      toCallStart(createActionCall(name, members)),
       `${name} does not return within ${timeoutTicks} ms`,
       timeoutTicks,
     );
@@ -343,9 +327,7 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
     onOutcome: (outcome: CallOutcome) => void,
   ): void {
     const sentAt = this.now;
-    const toOutcome: typeof call.toOutcome = (result, reject) =>
-      result === false ? 'failed' : call.toOutcome(result, reject);
-    this.#callAdapter<CallOutcome>(route, { ...call, toOutcome, ifThrown: 'unknown' }, (outcome) => {
+    this.#callAdapter(route, createWorkloadCall(call), (outcome) => {
       if (typeof outcome === 'object') this.#lastSuccessTick = Math.max(this.#lastSuccessTick, sentAt);
       onOutcome(outcome);
     });
@@ -404,22 +386,13 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
   end(origin: number): void {
     const host = this.#ownHosts.map((number) => this.#world.host(number)).find(({ state }) => state === 'up');
     if (host === undefined || this.#scenario.recoveryTicks !== undefined) return;
-    const warn = (text: string): void =>
-      this.#world.callNode(host, (node) => node.record({ kind: 'warned', text }));
-    const count = this.clients?.countUnsent() ?? 0;
-    const reason =
-      this.listRunningHosts().length > 0
-        ? 'the run has ended; set a later end'
-        : 'no host of its target listens at the end';
-    if (count > 0) return warn(`the workload has not sent ${count} of its operations, since ${reason}`);
-
-    const lastFault = this.#scenario.acts.findLast(
-      ({ kind }) => kind !== 'heal' && kind !== 'request' && kind !== 'aim' && kind !== 'crash-at',
-    );
-    const lastFaultTick = origin + (lastFault?.at ?? Infinity);
-    if (this.#lastSuccessTick < lastFaultTick && lastFaultTick < this.now && !this.finalReads?.hasBegun)
-      warn(
-        `no operation succeeded after the last fault, so a loss of data would not show; ${this.#plan.finalReads ? 'add heal' : 'remove end, or set finalReads: true,'} to get final reads`,
-      );
+    const text = describeUntested(this.#scenario, {
+      tick: this.now - origin,
+      lastSuccessTick: this.#lastSuccessTick - origin,
+      unsentCount: this.clients?.countUnsent() ?? 0,
+      hasListener: this.listRunningHosts().length > 0,
+      hasFinalReads: this.finalReads?.hasBegun === true,
+    });
+    if (text !== undefined) this.#world.callNode(host, (node) => node.record({ kind: 'warned', text }));
   }
 }
