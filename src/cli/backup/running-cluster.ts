@@ -114,7 +114,7 @@ export async function restoreToCluster(
   }
   await putBatch(batch);
   out.line(
-    `${file}: ${formatCount(writtenCount, 'key')} written${existingCount > 0 ? `, ${existingCount} existed and are unchanged` : ''}`,
+    `${file}: ${formatCount(writtenCount, 'key')} written${existingCount > 0 ? `, ${existingCount} existed and ${existingCount === 1 ? 'is' : 'are'} unchanged` : ''}`,
   );
   return EXIT.ok;
 }

@@ -286,10 +286,7 @@ export const serviceWorkloadFields = {
     'number of hosts at which the final reads fetch most keys; all by default',
   ),
   valueSize: optional(integer(64, 1_000_000), 'length of each value, in bytes; about 14 by default'),
-  preload: optional(
-    integer(1, 1_000_000),
-    'number of keys that are written once, before the runs of all seeds',
-  ),
+  preload: optional(integer(1, 1_000_000), 'number of keys that are written before the faults begin'),
   hosts: optional(
     integer(1, MAX_HOSTS),
     'number of hosts that the clients of services share: workload1 …; 1 by default',
