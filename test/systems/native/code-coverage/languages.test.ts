@@ -169,3 +169,16 @@ serve()\n`,
   sweep(t, folder, 1, '--coverage');
   t.deepEqual(readFunctions(folder), { ran: ['serve'], neverRan: ['encode', 'save'] });
 });
+
+needs('node').test('the search for an endless loop loses no function that has run', (t) => {
+  const store = `function prepare() { console.log('ready'); }
+function spin() { for (;;); }
+function compact() {}
+prepare();
+setTimeout(spin, 50);
+setTimeout(compact, 60);\n`;
+  const folder = createProject(t, { 'store.mjs': store }, 'true', 'file: store.mjs');
+  const args = ['sweep', 'orrery.yaml', '--seeds', '1', '--workers', '1', '--coverage'];
+  t.regex(runApplication(args, folder).stdout, /endless loop/);
+  t.deepEqual(readFunctions(folder), { ran: ['prepare', 'spin'], neverRan: ['compact'] });
+});
