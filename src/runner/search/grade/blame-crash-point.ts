@@ -59,11 +59,14 @@ export function blameCrashPoint(
   const harm = lostCount
     ? `${formatCount(lostCount, 'acknowledged write is', 'acknowledged writes are')} lost`
     : (witness.summary ?? witness.kind);
-  return `${formatCrashAtPoint(
+  const wording = createWording(scenario);
+  const others = act.hosts.kind === 'numbers' ? act.hosts.numbers.filter((host) => !hosts.has(host)) : [];
+  const crash = formatCrashAtPoint(
     stops[0],
     [...hosts].sort((a, b) => a - b),
-    createWording(scenario),
-  )}; ${harm}`;
+    wording,
+  );
+  return `${crash}${others.length > 0 ? `, and then ${wording.names(others)}` : ''}; ${harm}`;
 }
 
 /** The failures of one run mostly ask for the same shorter runs. */

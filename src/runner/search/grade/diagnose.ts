@@ -3,16 +3,19 @@
 import { completeCause, findLastError, isErrorLine } from '../../../base/lib/error-cause.ts';
 import { TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { TraceWitness } from '../../../check/trace/witness.ts';
+import { listServerHosts, listTargetHosts } from '../../../sim/scenario/scenario.ts';
 import { type FaultPeriod, listFaultPeriods } from '../../../sim/trace/fault-periods.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import { ClusterWatch, isUsualError } from '../../baseline/cluster-watch.ts';
+import { identifyRow } from '../../explain/identity/failures.ts';
 import type { Observation } from '../../explain/observe-run.ts';
 import { isOfCluster, tellCluster } from '../../explain/trail/tell-cluster.ts';
 import { createWording } from '../../run/create-wording.ts';
-import { shortenKey } from '../accepted/failure-key.ts';
+import type { JudgedRow } from '../../run/judged-row.ts';
+import { formatKey, shortenKey } from '../accepted/failure-key.ts';
 import { blameCrashPoint } from './blame-crash-point.ts';
 import { explainLoss, type Loss } from './last-copy.ts';
-import { type Diagnosis, describeFailure, type RecordedFailure } from './run-failure.ts';
+import type { Diagnosis, RecordedFailure } from './run-failure.ts';
 
 /** By the ID of the cause. The next grading reads these IDs from a file. */
 const SUMMARIES = {
@@ -75,14 +78,15 @@ export function diagnose(
   const strong = story.filter(({ weight }) => weight === 'strong');
   // The text of a lost write already has its last read.
   const steps = isLoss ? strong.slice(0, -1) : strong;
+  const causeId = id ?? identifyByKey(run, row);
   // Any crash loses such a write, and finding the decisive one takes several runs.
   const atPoint =
-    isBrief || knownCauses?.includes(id ?? shortenKey(key)) || id === 'memory' || id === 'unsynced'
+    isBrief || knownCauses?.includes(causeId) || id === 'memory' || id === 'unsynced'
       ? undefined
       : blameCrashPoint(run, checker, witness, loss?.removalTick);
   const summary = id ? SUMMARIES[id] : (witness.summary ?? witness.kind);
   return {
-    id: id ?? shortenKey(key),
+    id: causeId,
     ...(atPoint ? { summary: atPoint, generalSummary: summary } : { summary }),
     steps: steps.slice(-MAX_STEPS).map(({ tick, text }) => `${tick} ms: ${text}`),
     decisiveStep: harm ? undefined : loss?.step,
@@ -94,8 +98,18 @@ export function diagnose(
 function identifyRecovery(run: Observation): string | undefined {
   const { rows = [] } = run.outcome instanceof Error ? {} : run.outcome.judged;
   const row = rows.find(({ checker }) => checker === 'recovery');
-  const failure = row && describeFailure(run.scenario, run, row);
-  return failure && shortenKey(failure.key);
+  return row?.witness && identifyByKey(run, row);
+}
+
+/** A key names its service, but each replica may be a service of its own, and the same error is then one cause. */
+function identifyByKey(run: Observation, row: JudgedRow): string {
+  const { identity } = identifyRow(run.scenario, row, run);
+  // Without an error's text, only the workload's targets are known to be alike.
+  const hosts = identity.cause?.length ? listServerHosts(run.scenario) : listTargetHosts(run.scenario);
+  const alike = hosts.map((host) => run.scenario.hosts[host - 1]?.process?.service);
+  return shortenKey(
+    formatKey(alike.includes(identity.service) ? { ...identity, service: alike[0] } : identity),
+  );
 }
 
 /** These faults break stores that survive all others, so their failures are causes of their own. */

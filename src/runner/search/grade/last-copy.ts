@@ -106,6 +106,7 @@ function listStoringHosts({ scenario }: WatchedRun, trail: Trail, ackIndex: numb
 }
 
 function nameByFiles(id: LossId, { sightings }: Trail, ackIndex: number): LossId {
+  if (id === 'unreplicated' && hasLostSyncedFile(sightings)) return 'file-lost';
   if (id !== 'unsynced' && id !== 'unrestored') return id;
   const syncs = sightings.filter(({ kind }) => kind === 'synced');
   const dropping = listHosts(sightings, 'dropped');
@@ -116,6 +117,16 @@ function nameByFiles(id: LossId, { sightings }: Trail, ackIndex: number): LossId
   return keepers.length === 0 && listHosts(sightings, 'truncated', 'replaced', 'deleted').length > 0
     ? 'removed'
     : 'file-lost';
+}
+
+/** More replicas would not help against this, since one power failure can hit all of them. */
+function hasLostSyncedFile(sightings: readonly Sighting[]): boolean {
+  const last = sightings.findLast(isRemoval);
+  return (
+    last?.kind === 'dropped' &&
+    listHosts(sightings, 'synced').includes(last.host) &&
+    listKeepers(sightings).length === 0
+  );
 }
 
 /** No restart is to blame if the acknowledging host has missed the value before it, and no read has found it since. */

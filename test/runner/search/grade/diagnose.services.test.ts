@@ -111,19 +111,20 @@ test('a stale read of a key whose values repeat is not called linearizable at be
   t.regex(seen, /operations, not linearizable$/);
 });
 
-test('a rename that was not synced is to blame, and not the next use of its temporary file', async (t) => {
-  const store = LOG_STORE.replace(
-    /fs.writeSync.*/,
-    `fs.writeFileSync('next', fs.readFileSync('log') + '<' + key + ' ' + value + '>');
+for (const hosts of [1, 2])
+  test(`a rename that was not synced is to blame, and not its temporary file (hosts: ${hosts})`, async (t) => {
+    const store = LOG_STORE.replace(
+      /fs.writeSync.*/,
+      `fs.writeFileSync('next', fs.readFileSync('log') + '<' + key + ' ' + value + '>');
     fs.fsyncSync(fs.openSync('next', 'r')); fs.renameSync('next', 'log');`,
-  );
-  const rest = `timeFrom: ready\nheal: 1500
-faults: [{ at: 1000, until: 1100, crash: db1, unsynced: lost }]`;
-  const { failures } = await runMeasured(t, formatStoreScenario({ rest }), { 'store.js': store });
-  const { id, decisiveStep } = diagnose(failures[0]);
-  t.is(id, 'file-lost');
-  t.regex(decisiveStep, /a power failure drops the write from log/);
-});
+    );
+    const rest = `timeFrom: ready\nheal: 1500
+faults: [{ at: 1000, until: 1100, crash: all, unsynced: lost }]`;
+    const { failures } = await runMeasured(t, formatStoreScenario({ hosts, rest }), { 'store.js': store });
+    const { id, decisiveStep } = diagnose(failures[0]);
+    t.is(id, 'file-lost');
+    t.regex(decisiveStep, /a power failure drops the write from log/);
+  });
 
 test('a host that refuses one key is not said to have stopped serving reads', async (t) => {
   const store = formatStore("if (key === '/odd' && !isWrite && me === 'db2') return send(500)");
@@ -132,4 +133,24 @@ test('a host that refuses one key is not said to have stopped serving reads', as
   const failure = failures.find(({ checker }) => checker === 'recovery');
   t.is(diagnose(failure).summary, 'some keys can be read at fewer hosts than before');
   t.regex(failure.key, /a host does not serve reads again/);
+});
+
+test('one error of replicas that are separate services is one cause, with a key for each', async (t) => {
+  const store = `${formatStore('')}
+if (isRestarted) { console.error('error: bad log'); process.exit(1); }`;
+  const kill = async (victim) => {
+    const text = `services:
+  a: { file: store.js, port: 80, env: { PEERS: 'a1,b1' } }
+  b: { file: store.js, port: 80, env: { PEERS: 'a1,b1' } }
+timeFrom: ready
+workload: { target: [a, b], every: 100, once: 1 }
+faults: [{ at: 300, kill: ${victim}, until: 310 }]
+heal: 500
+recovery: 1500`;
+    const run = await runMeasured(t, text, { 'store.js': store });
+    return run.failures.find(({ checker }) => checker === 'recovery');
+  };
+  const failures = [await kill('a1'), await kill('b1')];
+  t.not(failures[0].key, failures[1].key);
+  t.is(diagnose(failures[0]).id, diagnose(failures[1]).id);
 });
