@@ -16,9 +16,11 @@ import { shorten } from '../../sim/trace/format/name.ts';
 import type { Wording } from '../../sim/trace/format/wording.ts';
 import type { ListeningProcess, SocketEvent, SocketObserver } from '../../sim/trace/socket-event.ts';
 import { createPattern } from '../../sim/traffic/value-pattern.ts';
+import type { NoteProgress } from '../../systems/services/services-code.ts';
 import { DiskRecorder } from '../explain/trail/disk-recorder.ts';
 import type { Place, Sighting, WatchedRun } from '../explain/trail/sighting.ts';
 import { followValue } from '../explain/trail/trail.ts';
+import { PeerTraffic } from './peer-traffic.ts';
 
 const FOLLOWED_VALUES = 3;
 const MAX_QUOTES = 3;
@@ -43,6 +45,8 @@ export function isUsualError({ baseline }: Scenario, text: string): boolean {
 export class ClusterWatch implements SocketObserver {
   readonly findsOrigins = false;
   readonly disks = new DiskRecorder([]);
+  readonly #traffic: PeerTraffic;
+  readonly #noteProgress: NoteProgress | undefined;
   readonly #scenario: Scenario;
   readonly #servers: readonly number[];
   readonly #sockets: (SocketEvent & Place)[] = [];
@@ -51,13 +55,18 @@ export class ClusterWatch implements SocketObserver {
   readonly #listeners: (ListeningProcess & { readonly host: number; readonly port: number })[] = [];
   #isStopped = false;
 
-  constructor(scenario: Scenario) {
+  constructor(scenario: Scenario, noteProgress?: NoteProgress) {
     this.#scenario = scenario;
     this.#servers = listServerHosts(scenario);
+    this.#traffic = new PeerTraffic(this.#servers);
+    this.#noteProgress = noteProgress;
   }
 
   readonly record = (event: SocketEvent): void => {
-    if (!this.#isStopped) this.#sockets.push({ eventIndex: 0, ...event });
+    if (this.#isStopped) return;
+    this.#sockets.push({ eventIndex: 0, ...event });
+    this.#traffic.record(event);
+    if (this.#traffic.isExcessive) this.#noteProgress?.(() => this.#traffic.describe(event.tick));
   };
 
   readonly addEvent = (event: TraceEvent): void => {

@@ -18,6 +18,7 @@ import { findAtomicWorkload } from '../../sim/scenario/workload.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { CustomProtocolError, ResponseLimitError } from '../../systems/sandbox/custom-protocol-error.ts';
 import { summarizeError } from '../../systems/sandbox/error-context.ts';
+import type { NoteProgress } from '../../systems/services/services-code.ts';
 import { WorkloadRequests } from '../../systems/services/workload-requests.ts';
 import { createWording } from '../run/create-wording.ts';
 import { type JudgedRun, judge } from '../run/judge.ts';
@@ -61,8 +62,12 @@ const CHECKERS: readonly CheckerName[] = [
   'no-fabricated-value',
 ];
 
-export function measureBaseline(scenario: Scenario, needs: BaselineNeeds): Baseline {
-  const watch = needs.norm ? new ClusterWatch(scenario) : undefined;
+export function measureBaseline(
+  scenario: Scenario,
+  needs: BaselineNeeds,
+  noteProgress?: NoteProgress,
+): Baseline {
+  const watch = needs.norm ? new ClusterWatch(scenario, noteProgress) : undefined;
   const cluster = new DrivenCluster(
     needs.norm ? { ...scenario, baseline: { norm: OPEN_NORM } } : scenario,
     watch,

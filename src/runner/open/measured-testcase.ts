@@ -13,12 +13,14 @@ import { findPlace } from '../../sim/scenario/file/positions.ts';
 import { readYaml } from '../../sim/scenario/file/yaml-text.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { type CodeFacts, mergeCodeFacts } from '../../systems/native/code-coverage/collector.ts';
+import { createProgressNotes } from '../../systems/services/load/progress-notes.ts';
 import { BASELINE_SEED, measureBaseline } from '../baseline/measure-baseline.ts';
 import { runsServices } from '../run/scenario-kind.ts';
 import type { Testcase, TestcaseText } from './testcase.ts';
 
 /** Tells a worker process to read a testcase from its standard input, and to print its baseline. */
 export const MEASURE_VARIABLE = 'ORRERY_MEASURE_BASELINE';
+const SLOW_BASELINE_MS = 20_000;
 
 type UnmeasuredTestcase = Omit<Testcase, 'build'> & {
   readonly build: (seed: number, baseline?: Baseline, choice?: RoundChoice) => Scenario;
@@ -29,7 +31,9 @@ export function withMeasurement(testcase: UnmeasuredTestcase, needs: BaselineNee
   let { baseline } = source;
   const measureHere = (): Baseline => {
     baseline ??= describeObstacle(
-      maskBaseline(measureBaseline(testcase.build(BASELINE_SEED), needs)),
+      maskBaseline(
+        measureBaseline(testcase.build(BASELINE_SEED), needs, createProgressNotes(SLOW_BASELINE_MS)),
+      ),
       source,
     );
     return baseline;
