@@ -6,26 +6,28 @@ import { groupBy } from '../../../check/collections.ts';
 
 import { failsStore, listCauses, summarizeCause } from './causes.ts';
 import { nameFailure } from './grid.ts';
-import type { StoreTable } from './report.ts';
+import type { StoreTable, TableRow } from './report.ts';
 
 const MAX_NAMED_ROWS = 4;
 
 export const LEGEND =
   'A star marks what the scenario promises. "Yes" means that no failure was seen in so many runs and writes. "Serves" compares the successes during the fault with those without it. Times are simulated.';
 
-export function describeVerdict(table: StoreTable): string {
+/** @param isBrief whether the causes stand just above, so that a number is enough to name one */
+export function describeVerdict(table: StoreTable, isBrief = false): string {
   const names = table.leftOut?.map(({ name, promised }) => (promised ? `${name} *` : name));
   const rest = names ? `; --rows has left out ${joinWithAnd([...names, 'the mixed and aimed runs'])}` : '';
-  return describeOutcome(table) + rest;
+  return describeOutcome(table, isBrief) + rest;
 }
 
-function describeOutcome(table: StoreTable): string {
+function describeOutcome(table: StoreTable, isBrief: boolean): string {
   const first = listCauses(table)
     .map((cause) => cause.first)
     .find(failsStore);
+  const isByDesign = first?.diagnosis?.id === 'memory';
   if (table.neverServed) return 'the store does not start or keep serving, so no fault was tried';
   if (first !== undefined)
-    return `the store breaks a promise of its scenario${first.diagnosis?.id === 'memory' ? ' by its design:' : '; begin with'} (${first.number}) ${summarizeCause(first)}${table.error ? `; the table is incomplete: ${table.error}` : ''}`;
+    return `the store breaks a promise of its scenario${isByDesign ? ' by its design:' : '; begin with'} (${first.number})${isBrief && !isByDesign ? '' : ` ${summarizeCause(first)}`}${table.error ? `; the table is incomplete: ${table.error}` : ''}`;
   const expected = [...new Set(table.failures.filter((failure) => failure.expected).map(nameFailure))];
   if (table.verdict === 'passed')
     return `no promise of the scenario was broken${table.failures.some(({ promised }) => promised) ? ', apart from accepted failures' : ''}${expected.length > 0 ? `; the store failed as the scenario expects: ${joinWithAnd(expected)}` : ''}`;
@@ -60,12 +62,7 @@ export function listTableNotes(table: StoreTable): readonly string[] {
 export function listUntested({ rows, unreached, neverServed }: StoreTable): readonly string[] {
   const open = (
     neverServed ? rows.slice(0, 1) : rows.toSorted((a, b) => Number(b.promised) - Number(a.promised))
-  ).flatMap(({ title, cells }) =>
-    [...new Set(Object.values(cells).flatMap(({ reason }) => reason ?? []))].map((reason) => ({
-      title,
-      reason,
-    })),
-  );
+  ).flatMap((row) => listReasons(row, neverServed).map((reason) => ({ title: row.title, reason })));
   return [
     ...[...groupBy(open, ({ reason }) => maskVaryingWords(reason, { hasWorkload: true })).values()].map(
       (alike) => {
@@ -76,4 +73,12 @@ export function listUntested({ rows, unreached, neverServed }: StoreTable): read
     ),
     ...unreached.map((goal) => `? no run reached ${goal}`),
   ];
+}
+
+/** If a store stays down, each checker has its own words for that, and advice that does not help. */
+function listReasons({ cells, writesReadBack }: TableRow, neverServed: boolean): readonly string[] {
+  const reasons = [...new Set(Object.values(cells).flatMap(({ reason }) => reason ?? []))];
+  return reasons.length > 0 && !neverServed && writesReadBack === 0 && cells.recovery.verdict === 'failed'
+    ? ['the store did not recover, and no write could be read back']
+    : reasons;
 }

@@ -8,7 +8,7 @@ import type { Paint } from '../terminal/paint.ts';
 import { wrapText } from '../terminal/story.ts';
 import type { Cell } from '../terminal/table.ts';
 import { formatTable, INDENT_CELL } from '../terminal/table.ts';
-import { describeUnseen, listCauses, UNSEEN_HEADING } from './causes.ts';
+import { type Cause, describeUnseen, listCauses, UNSEEN_HEADING } from './causes.ts';
 import type { Grid, GridCell } from './grid.ts';
 import { createComparison, createGrid, formatGridCell } from './grid.ts';
 import type { GradeReport, StoreTable } from './report.ts';
@@ -58,14 +58,9 @@ export function formatGradeReport({ stores }: GradeReport, page: string, paint: 
 
 function formatStore(table: StoreTable, files: readonly string[], paint: Paint): readonly string[] {
   const { verdict, advice } = table;
-  const wrap = (text: string, indent = '  '): readonly string[] => wrapText(sanitize(text), indent, indent);
   const causes = [...groupBy(listCauses(table), ({ heading }) => heading)].flatMap(([heading, alike]) => [
     `  ${heading}:`,
-    ...alike.flatMap(({ title, briefLines, first }) => [
-      ...wrap(title).map((line) => paint.strong(line)),
-      ...briefLines.flatMap((line) => wrapText(sanitize(line), '      ', '        ')),
-      `      ${paint.faint(first.command)}`,
-    ]),
+    ...alike.flatMap((cause) => formatCause(cause, paint)),
   ]);
   const [grid, unseen] = [createGrid(table), describeUnseen(table)];
   const paintVerdict = { passed: paint.good, failed: paint.bad, undecided: paint.strong }[verdict];
@@ -82,7 +77,7 @@ function formatStore(table: StoreTable, files: readonly string[], paint: Paint):
     unseen.length === 0 ? [] : [`${UNSEEN_HEADING}:`, ...unseen].flatMap((line) => wrap(line)),
     formatCaveats(table.caveats, MAX_CAVEATS_PER_KIND).slice(1),
     [
-      ...wrap(`${verdict}: ${describeVerdict(table)}`).map((line) => paintVerdict(line)),
+      ...wrap(`${verdict}: ${describeVerdict(table, true)}`).map((line) => paintVerdict(line)),
       ...describeUnpromised(table).flatMap((text) => wrap(text)),
       ...files,
     ],
@@ -92,4 +87,20 @@ function formatStore(table: StoreTable, files: readonly string[], paint: Paint):
     formatCodeCoverage(table.codeCoverage),
   ];
   return blocks.flatMap((lines) => (lines.length === 0 ? [] : ['', ...lines]));
+}
+
+/** The rows follow the title on its line, if they fit there. */
+function formatCause({ title, briefLines, first }: Cause, paint: Paint): readonly string[] {
+  const [rows, ...rest] = briefLines;
+  const joined = wrap(`${title}; ${rows}`);
+  const [head, details] = joined.length === wrap(title).length ? [joined, rest] : [wrap(title), briefLines];
+  return [
+    ...head.map((line) => paint.strong(line)),
+    ...details.flatMap((line) => wrapText(sanitize(line), '      ', '        ')),
+    `      ${paint.faint(first.command)}`,
+  ];
+}
+
+function wrap(text: string): readonly string[] {
+  return wrapText(sanitize(text), '  ', '  ');
 }

@@ -95,7 +95,7 @@ export class StoreGrading {
     if (scenario.baseline?.failover === 'none')
       this.remarks.push(`the store has no failover: ${NO_FAILOVER}`);
     // The rows keep no scripted request beyond the set-up.
-    if (omitsDeletes({ ...scenario, acts: [] }))
+    if (!scenario.baseline?.obstacle && omitsDeletes({ ...scenario, acts: [] }))
       this.remarks.push(`deletes were not tested: the workload sends no delete${adviseDeletes(scenario)}`);
     if (this.#limits.busy?.hasBursts === false)
       this.remarks.push(

@@ -5,7 +5,7 @@ import { summarizeRow } from '../../../../src/runner/report/grade/grid.ts';
 import { formatGradeReport } from '../../../../src/runner/report/grade/terminal.ts';
 import { formatGradeCsv, formatGradeMarkdown } from '../../../../src/runner/report/grade/text-files.ts';
 import { PLAIN } from '../../../../src/runner/report/terminal/paint.ts';
-import { failure, grade, LOST, STALE } from './mock-grading.ts';
+import { failure, grade, LOST, STALE, TESTED } from './mock-grading.ts';
 
 test("a store's texts stay text in Markdown and in a spreadsheet", async (t) => {
   const { report } = await grade({ kill: LOST });
@@ -67,7 +67,7 @@ test('five causes fit 70 lines, and a lost disk is no cause if a kill does the s
   );
   const lines = formatGradeReport(report, '', PLAIN);
   t.true(lines.length <= 70, `${lines.length}`);
-  t.true(lines.includes('      seen in: a host is killed (2); a disk is lost (6)'));
+  t.true(lines.includes('  (2) kill; seen in: a host is killed (2); a disk is lost (6)'));
 });
 
 test('the notes say why no crash point was tried', async (t) => {
@@ -78,5 +78,22 @@ test('the notes say why no crash point was tried', async (t) => {
   t.regex(
     (await grade({ 'kill-all': { crashPoints: [] } })).remarks.join(),
     /no crash point was tried.*no host has passed one/,
+  );
+});
+
+test('a store that stays down gets one reason for its open cells, and the verdict only numbers its cause', async (t) => {
+  const kill = {
+    failures: [failure('recovery')],
+    reasons: { 'acknowledged-writes': 'no host served', convergence: 'raise the timeout' },
+    tested: { ...TESTED, writesReadBack: 0 },
+  };
+  const { report, row } = await grade({ kill });
+  t.like(row.kill.cells.writes, { verdict: 'undecided', reason: 'no host served' });
+  t.deepEqual(
+    formatGradeReport(report, '', PLAIN).filter((line) => /^ {2}(\?|failed:)/.test(line)),
+    [
+      '  ? a host is killed: the store did not recover, and no write could be read back',
+      '  failed: the store breaks a promise of its scenario; begin with (1)',
+    ],
   );
 });
