@@ -30,6 +30,7 @@ import type { JudgedRow } from '../../runner/run/judge.ts';
 import { runAndJudge } from '../../runner/run/judge-run.ts';
 import { runsMaelstrom, runsServices } from '../../runner/run/scenario-kind.ts';
 import { getScenarioVerdict } from '../../runner/run/verdict.ts';
+import { toChecker, withChosenFirst } from '../../runner/search/accepted/choose-failure.ts';
 import { toRecording } from '../../runner/search/race/finding-scenario.ts';
 import { shrink } from '../../runner/shrink/shrink.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';
@@ -111,9 +112,14 @@ function explainAndWriteReport(opened: OpenedRun, options: ExplainOptions, paint
   const { scenario, name } = opened;
   const command = formatRunCommand(opened, scenario.seed, 'explain');
   const folder = chooseFolder(opened, options);
-  const { recording, original, shrunkFile } = InternalError.guard(command, () =>
+  const {
+    recording: recorded,
+    original,
+    shrunkFile,
+  } = InternalError.guard(command, () =>
     printErrors(opened, folder, paint, () => recordSmallestRun(opened, folder, options)),
   );
+  const recording = withChosenFirst(recorded, options.checker);
   const checkerResult = findCheckerResult(
     recording,
     options.checker ?? chooseRowToExplain(original.judged)?.checker,
@@ -152,7 +158,9 @@ function explainAndWriteReport(opened: OpenedRun, options: ExplainOptions, paint
   const saveCommand =
     explanation && formatSaveCommand(shrunkFile ?? opened.file, scenario.seed, explanation.story);
   const checkerFlag =
-    checkerResult === chooseRowToExplain(recording.judged) ? '' : ` --checker ${checkerResult?.checker}`;
+    checkerResult === chooseRowToExplain(recorded.judged)
+      ? ''
+      : ` --checker ${options.checker ?? checkerResult?.checker}`;
   const saveRows = saveCommand ? [['inspect', saveCommand + checkerFlag] as const] : [];
   out.lines(
     formatLabeledRows(
@@ -183,7 +191,7 @@ function recordSmallestRun(
     return { recording, original: recording };
   }
   const original = runAndJudge(scenario);
-  const row = findCheckerResult(original, checker);
+  const row = findCheckerResult(withChosenFirst(original, checker), checker);
   const budget = new Budget(shrinkTimeMs);
   const knownFailure = row?.witness && shrinkTimeMs > 0 ? identifyRow(scenario, row) : undefined;
   const shrunk =
@@ -272,7 +280,7 @@ function findCheckerResult(
   checker: string | undefined,
 ): JudgedRow | undefined {
   if (checker === undefined) return chooseRowToExplain(judged);
-  const checkerResult = judged.rows.find((candidate) => candidate.checker === checker);
+  const checkerResult = judged.rows.find((candidate) => candidate.checker === toChecker(checker));
   if (checkerResult !== undefined) return checkerResult;
   const allowed = judged.rows.map((candidate) => candidate.checker).join(', ');
   throw badUsage(`--checker is '${checker}'; allowed here: ${allowed}`);

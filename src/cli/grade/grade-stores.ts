@@ -78,7 +78,8 @@ export async function printStoreGrades(
         const id = first.diagnosis?.id ?? first.key;
         if (!failsStore(first) || announced.has(id)) continue;
         const line = sanitize(`  found in "${first.situation}": ${summarizeCause(first)}`);
-        if (![...announced.values()].includes(line)) announce(line, `      ${first.command}`);
+        const isAlike = [...announced.values()].includes(line);
+        announce(isAlike ? `${line}; ${sanitize(first.text)}` : line, `      ${first.command}`);
         announced.set(id, line);
       }
       showProgress('');

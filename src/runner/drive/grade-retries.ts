@@ -66,9 +66,10 @@ export function saveFindings(
     cleanRuns > 0 ||
     found.some(({ failure }) => earlier.some((one) => hasSameCause(one, failure)));
   const open = retries.flatMap((retry) => (isFinished && isSettled(retry) ? [] : retry.earlier));
-  const failures = [
-    ...new Map([...open, ...(table?.failures ?? [])].map((one) => [one.file + one.checker, one])).values(),
-  ];
+  const current = table?.failures ?? [];
+  const isReplaced = (old: EarlierFailure): boolean =>
+    current.some((one) => one.file === old.file && one.checker === old.checker);
+  const failures = [...open.filter((old) => !isReplaced(old)), ...current];
   if (isFinished || failures.length > 0)
     writeFile(
       join(root, name, FILE),

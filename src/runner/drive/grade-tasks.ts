@@ -127,7 +127,7 @@ function formatFinding(
 }
 
 function describeForPage(
-  { run, ...failure }: RecordedFailure,
+  { run, choice, ...failure }: RecordedFailure,
   { scenario, file, command }: Destination,
 ): SavedFailure {
   const { checker } = failure;
@@ -136,15 +136,13 @@ function describeForPage(
   const isAlone = recording.judged.rows.every((row) => row.checker === checker || row.witness === undefined);
   // A finding has the timing that the baseline has led to, so its own baseline may pass. The scenario's
   // rounds may fail the same checker for another reason.
-  const isOfBaseline = recording.judged.rows.some(
-    (row) => row.checker === checker && row.witness?.isOfBaseline,
-  );
+  const isOfBaseline = recording.judged.rows.find((row) => row.checker === checker)?.witness?.isOfBaseline;
   return {
     ...failure,
     file,
     command: isOfBaseline
       ? `${command} grade ${quotePath(scenario)} --rows ${NO_FAULT} --seeds 1`
-      : `${command} explain ${quotePath(file)}${isAlone ? '' : ` --checker ${checker}`}`,
+      : `${command} explain ${quotePath(file)}${isAlone && !choice ? '' : ` --checker ${choice ?? checker}`}`,
     steps: shown.evidence,
     timeline: deflateRawSync(JSON.stringify(shown)).toString('base64'),
   };

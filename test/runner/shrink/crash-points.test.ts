@@ -1,3 +1,4 @@
+import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import test from 'ava';
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
@@ -51,8 +52,15 @@ test('many crashes shrink to one act with one point', async (t) => {
 });
 
 test('the cause of a loss names the decisive crash', async (t) => {
-  const { blame } = await fail(writeStore(t));
-  t.regex(`${await blame()}`, new RegExp(`^${SENTENCE}; \\d+ acknowledged writes are lost$`));
+  const { blame, failure } = await fail(writeStore(t));
+  t.is(await blame(), `${SENTENCE}; ${failure.row.witness.lostCount} acknowledged writes are lost`);
+});
+
+test('if a later crash loses more writes, the cause counts those of the whole run', async (t) => {
+  const file = writeStore(t);
+  writeFileSync(file, readFileSync(file, 'utf8').replace(/(?<=720, kill: db1, point: )[^,]+/, EMPTIED));
+  const { blame, failure } = await fail(file);
+  t.is(await blame(), `${SENTENCE}; ${failure.row.witness.lostCount} acknowledged writes are lost in all`);
 });
 
 test('a right guess finds the decisive crash in two runs, and a wrong one still finds it', async (t) => {

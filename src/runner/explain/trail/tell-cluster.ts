@@ -193,6 +193,11 @@ function tellFaults(
   const wrongClock = faults.findLast(
     (period) => period.from.tick <= writeTick && run.events[period.from.eventIndex]?.kind === 'clock-changed',
   );
+  // A crash at a point keeps the host from writing the value again.
+  const removal = trail && isGone(trail) ? trail.sightings.findLast(isRemoval) : undefined;
+  const next =
+    removal && faults.find((one) => one.hosts.includes(removal.host) && one.from.tick >= removal.tick);
+  const interruption = next?.halt && next;
   const suspects = faults.length <= FEW_FAULTS ? faults : [wrongClock];
   return periods
     .filter((period) => period.from.tick <= to.tick)
@@ -208,7 +213,8 @@ function tellFaults(
         ({ kind, tick, host }) =>
           kind === 'dropped' && tick === period.from.tick && period.hosts.includes(host),
       );
-      const isDecisive = dropped.length > 0 || isActive(writeTick) || isActive(to.tick);
+      const isDecisive =
+        period === interruption || dropped.length > 0 || isActive(writeTick) || isActive(to.tick);
       const rank = isDecisive ? 0 : suspects.includes(period) ? 0.5 : rankLater(period);
       return [tellFault(run, period, rank, dropped)];
     });

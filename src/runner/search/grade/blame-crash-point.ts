@@ -35,9 +35,10 @@ export function blameCrashPoint(
     scenario.recoveryTicks ?? DEFAULT_RECOVERY_TICKS,
     MAX_RECOVERY_FAILOVERS * failoverTicks,
   );
-  // Servers may die for several reasons in one run.
-  const isSame = ({ kind, cause }: TraceWitness): boolean =>
-    kind === witness.kind && (checker !== 'no-panic' || `${cause}` === `${witness.cause}`);
+  // In one run, servers may die for several reasons, or several may stay down. The story tells of only one.
+  const isSame = ({ kind, cause, node }: TraceWitness): boolean =>
+    kind === witness.kind &&
+    (checker === 'no-panic' ? `${cause}` === `${witness.cause}` : node === witness.node);
   const findWitness = (candidate: Scenario): TraceWitness | undefined =>
     judgeOnce(scenario, candidate).find(
       (row) => row.checker === checker && row.witness && isSame(row.witness),
@@ -54,10 +55,12 @@ export function blameCrashPoint(
   if (stops[0] === undefined || findWitness(withoutPoint(shortest, act))) return undefined;
   const confirmed = shortest === scenario ? witness : findWitness(shortest);
   if (confirmed === undefined) return undefined;
-  const { lostCount } = confirmed;
+  // Later crashes may change the count, and the reader sees only the whole run.
+  const { lostCount } = witness;
+  const scope = lostCount === confirmed.lostCount ? '' : ' in all';
   const hosts = new Set(stops.map(({ node }) => hostNumber(node, scenario.hosts.length)));
   const harm = lostCount
-    ? `${formatCount(lostCount, 'acknowledged write is', 'acknowledged writes are')} lost`
+    ? `${formatCount(lostCount, 'acknowledged write is', 'acknowledged writes are')} lost${scope}`
     : (witness.summary ?? witness.kind);
   const wording = createWording(scenario);
   const others = act.hosts.kind === 'numbers' ? act.hosts.numbers.filter((host) => !hosts.has(host)) : [];

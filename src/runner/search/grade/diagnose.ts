@@ -90,7 +90,11 @@ export function diagnose(
     ...(atPoint ? { summary: atPoint, generalSummary: summary } : { summary }),
     steps: steps.slice(-MAX_STEPS).map(({ tick, text }) => `${tick} ms: ${text}`),
     decisiveStep: harm ? undefined : loss?.step,
-    belongsTo: isLikeKill ? (loss?.id ?? checker) : undefined,
+    belongsTo: isLikeKill
+      ? (loss?.id ?? checker)
+      : id === 'register'
+        ? findPowerLoss(run, witness, faults)
+        : undefined,
     errors: witness.cause?.length || id === 'memory' ? [] : quoteErrors(run, witness, faults),
   };
 }
@@ -149,6 +153,17 @@ function nameLoss(run: Observation, witness: TraceWitness, faults: readonly Faul
   return wasFull && loss.id !== 'stranded' && !POWER_LOSSES.includes(loss.id)
     ? { ...loss, id: 'full' }
     : loss;
+}
+
+/** A loss shows only as a stale read if the final reads fail, or if the key is written again. */
+function findPowerLoss(
+  run: Observation,
+  witness: TraceWitness,
+  faults: readonly FaultPeriod[],
+): CauseId | undefined {
+  const { id, step, removalTick = Infinity } = nameLoss(run, witness, faults);
+  const isGone = step !== undefined && removalTick < (witness.events.at(-1)?.tick ?? 0);
+  return isGone && POWER_LOSSES.includes(id) ? id : undefined;
 }
 
 /** Returns the last error that a host has printed up to the failure, and the last one between two hosts. */

@@ -65,13 +65,14 @@ export function explainLoss(run: WatchedRun, witness: TraceWitness, stops: reado
   if (down.some((node) => keepers.includes(hostNumber(node, run.scenario.hosts.length))))
     return { id: 'stranded' };
   const files = withoutLeftovers(trail, ackIndex);
-  if (listHosts(trail.sightings, 'written').length > 0)
-    return {
-      id: nameByFiles(id, files, ackIndex),
-      step: tellLastRemoval(run, files),
-      removalTick: files.sightings.findLast(isRemoval)?.tick,
-    };
-  return { id, step: tellLastRestart(run, trail, hosts, restarts) };
+  if (listHosts(trail.sightings, 'written').length === 0)
+    return { id, step: tellLastRestart(run, trail, hosts, restarts) };
+  const name = nameByFiles(id, files, ackIndex);
+  return {
+    id: name,
+    step: (name === 'unrestored' ? tellKeepers : tellLastRemoval)(run, files),
+    removalTick: files.sightings.findLast(isRemoval)?.tick,
+  };
 }
 
 /** A power failure that undoes a rename leaves the file under its temporary name, and removing it there does no further harm. */
@@ -152,6 +153,13 @@ function tellEarlyMiss(
   return tick < restartTick
     ? `${tick} ms: a read of ${write?.key} misses the write, before any of its hosts restarts`
     : undefined;
+}
+
+/** No step has removed such a write. The store may fail to load it, or ask another host. */
+function tellKeepers({ scenario }: WatchedRun, { sightings, write: { call } }: Trail): string {
+  const keepers = [...new Set(listKeepers(sightings))].sort((a, b) => a - b);
+  const key = call.kind === 'requested' ? ` to ${call.operation.key}` : '';
+  return `the final reads miss a write${key}, although it was last seen in the files of ${createWording(scenario).names(keepers)}`;
 }
 
 function tellLastRemoval({ scenario }: WatchedRun, { sightings }: Trail): string | undefined {

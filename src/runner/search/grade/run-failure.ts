@@ -6,6 +6,8 @@ import { isAtomicKind } from '../../../sim/scenario/workload.ts';
 import { identifyRow } from '../../explain/identity/failures.ts';
 import type { Observation } from '../../explain/observe-run.ts';
 import type { JudgedRow } from '../../run/judge.ts';
+import type { RunVerdicts } from '../../run/judge-run.ts';
+import { formatChoice, withRowFirst } from '../accepted/choose-failure.ts';
 import { formatKey, listPreviousKeys, type ReleasedKeys } from '../accepted/failure-key.ts';
 import { formatReleasedSweepKey } from '../accepted/released-keys.ts';
 import { findPromise } from './checks.ts';
@@ -41,16 +43,19 @@ export interface RunFailure {
 export interface RecordedFailure extends RunFailure {
   /** Its scenario has all faults and requests at fixed times. */
   readonly run: Observation;
+  /** What `--checker` needs, if the checker has an earlier failure in that run. `run` has this one first. */
+  readonly choice?: string | undefined;
 }
 
 export function describeFailure(
   stated: Scenario,
-  run: Observation,
+  run: Observation & { readonly outcome: RunVerdicts },
   row: JudgedRow,
 ): RecordedFailure | undefined {
   const { checker, wanted, witness } = row;
   if (witness === undefined) return undefined;
   const { identity } = identifyRow(run.scenario, row, run);
+  const isFirst = row === run.outcome.judged.rows.find((first) => first.checker === checker);
   // How far a write had come says little unless a host has lost its memory, and kept its disk.
   const isCauseTelling =
     checker !== 'acknowledged-writes' ||
@@ -65,7 +70,8 @@ export function describeFailure(
       ? (witness.quote ? [witness.quote] : identity.cause)?.map(removeTerminalCodes).join('; ')
       : undefined,
     breaksPromise: findPromise(stated, checker) === wanted,
-    run,
+    run: { ...run, outcome: withRowFirst(run.outcome, row) },
+    choice: isFirst ? undefined : formatChoice(identity),
   };
 }
 

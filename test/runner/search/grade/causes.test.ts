@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
-import { temporaryFolder } from '../../../cli/application.ts';
+import { runApplication, temporaryFolder } from '../../../cli/application.ts';
 import { follow } from '../../../cli/follow.ts';
 import { formatStore } from '../../baseline/hooked-store.ts';
 import { formatStoreScenario, LOG_STORE, PAIR_STORE } from './stores.ts';
@@ -101,4 +101,26 @@ test.serial('a failure that only the baseline has is repeated from the scenario 
   await run('grade a.yaml --seeds 1 --rows no-fault');
   const { command } = readTable().failures.find(({ text }) => text.startsWith('in the baseline'));
   t.regex(command, / grade a.yaml --rows no-fault --seeds 1$/);
+});
+
+test.serial('each of two deaths in one run has its own steps, and a command that shows it', async (t) => {
+  const store = formatStore("if (key.startsWith('/die-')) throw new Error(key.slice(5))");
+  const { folder, write, run, readTable } = createProject(t, store, 'kill');
+  write(
+    'a.yaml',
+    `services: { db: { file: store.js, hosts: 2, port: 80, env: { PEERS: '\${peers:{host}}' } } }
+workload: {}
+swarm: { rounds: 1, failover: 300, busy: false, faults: [skew] }
+faults: [{ at: 50, pause: db1, until: 51 }, { at: 100, operation: { read: die-apple, by: db1 } }, { at: 200, operation: { read: die-pear, by: db2 } }]`,
+  );
+  t.regex(await run('grade a.yaml --seeds 1 --rows own-rounds'), /a server dies; db2 died at.* are done/);
+  t.regex(readFileSync(join(folder, 'out/grade/a/findings.json'), 'utf8'), /apple.*pear/s);
+  const deaths = readTable().failures.filter(({ checker }) => checker === 'no-panic');
+  t.not(deaths[0].diagnosis.id, deaths[1].diagnosis.id);
+  for (const [index, error] of [/throws apple/, /throws pear/].entries()) {
+    const { command, diagnosis, steps } = deaths[index];
+    const { stdout } = runApplication([...command.split(' ').slice(1), '--time', '0'], folder);
+    for (const text of [stdout, diagnosis.steps.join(), JSON.stringify(steps)]) t.regex(text, error);
+    t.true(stdout.includes(`db${index + 1} died`), stdout);
+  }
 });

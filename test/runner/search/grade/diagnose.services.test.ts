@@ -154,3 +154,24 @@ recovery: 1500`;
   t.not(failures[0].key, failures[1].key);
   t.is(diagnose(failures[0]).id, diagnose(failures[1]).id);
 });
+
+test('a write that stays in a file is said to be there', async (t) => {
+  const rest = 'timeFrom: ready\nheal: 600\nfaults: [{ at: 400, kill: db1, until: 410 }]';
+  const { failures } = await runMeasured(t, formatStoreScenario({ rest }), {
+    'store.js': `${LOG_STORE} values.clear();`,
+  });
+  t.regex(
+    diagnose(failures[0]).decisiveStep,
+    /miss a write to k\w+, although it was last seen in the files of db1$/,
+  );
+});
+
+test('a read that misses what a power failure has dropped belongs to that loss', async (t) => {
+  const rest = `timeFrom: ready\nheal: 600\nexpect: { register: linearizable, acknowledged-writes: broken }
+faults: [{ at: 400, crash: db1, unsynced: lost, until: 410 }]`;
+  const { failures } = await runMeasured(t, formatStoreScenario({ rest }), { 'store.js': LOG_STORE });
+  t.like(diagnose(failures.find(({ checker }) => checker === 'register')), {
+    id: 'register',
+    belongsTo: 'unsynced',
+  });
+});
