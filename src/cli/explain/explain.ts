@@ -30,7 +30,7 @@ import type { JudgedRow } from '../../runner/run/judge.ts';
 import { runAndJudge } from '../../runner/run/judge-run.ts';
 import { runsMaelstrom, runsServices } from '../../runner/run/scenario-kind.ts';
 import { getScenarioVerdict } from '../../runner/run/verdict.ts';
-import { toChecker, withChosenFirst } from '../../runner/search/accepted/choose-failure.ts';
+import { listChosenRows, toChecker, withRowFirst } from '../../runner/search/accepted/choose-failure.ts';
 import { toRecording } from '../../runner/search/race/finding-scenario.ts';
 import { shrink } from '../../runner/shrink/shrink.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';
@@ -112,14 +112,9 @@ function explainAndWriteReport(opened: OpenedRun, options: ExplainOptions, paint
   const { scenario, name } = opened;
   const command = formatRunCommand(opened, scenario.seed, 'explain');
   const folder = chooseFolder(opened, options);
-  const {
-    recording: recorded,
-    original,
-    shrunkFile,
-  } = InternalError.guard(command, () =>
+  const { recording, original, shrunkFile } = InternalError.guard(command, () =>
     printErrors(opened, folder, paint, () => recordSmallestRun(opened, folder, options)),
   );
-  const recording = withChosenFirst(recorded, options.checker);
   const checkerResult = findCheckerResult(
     recording,
     options.checker ?? chooseRowToExplain(original.judged)?.checker,
@@ -149,7 +144,7 @@ function explainAndWriteReport(opened: OpenedRun, options: ExplainOptions, paint
     testcase: opened,
     command,
     playCommand: formatRunCommand(shrunkFile ?? opened, scenario.seed, 'play'),
-    recording,
+    recording: checkerResult ? withRowFirst(recording, checkerResult) : recording,
     ...explanation,
   });
   out.line();
@@ -158,7 +153,7 @@ function explainAndWriteReport(opened: OpenedRun, options: ExplainOptions, paint
   const saveCommand =
     explanation && formatSaveCommand(shrunkFile ?? opened.file, scenario.seed, explanation.story);
   const checkerFlag =
-    checkerResult === chooseRowToExplain(recorded.judged)
+    checkerResult === chooseRowToExplain(recording.judged)
       ? ''
       : ` --checker ${options.checker ?? checkerResult?.checker}`;
   const saveRows = saveCommand ? [['inspect', saveCommand + checkerFlag] as const] : [];
@@ -191,7 +186,7 @@ function recordSmallestRun(
     return { recording, original: recording };
   }
   const original = runAndJudge(scenario);
-  const row = findCheckerResult(withChosenFirst(original, checker), checker);
+  const row = findCheckerResult(original, checker);
   const budget = new Budget(shrinkTimeMs);
   const knownFailure = row?.witness && shrinkTimeMs > 0 ? identifyRow(scenario, row) : undefined;
   const shrunk =
@@ -276,12 +271,12 @@ function printExplanation(
 
 /** Returns the result of the named checker or, by default, the one most worth explaining. */
 function findCheckerResult(
-  { judged }: Pick<Recording, 'judged'>,
+  { scenario, judged }: Pick<Recording, 'scenario' | 'judged'>,
   checker: string | undefined,
 ): JudgedRow | undefined {
   if (checker === undefined) return chooseRowToExplain(judged);
-  const checkerResult = judged.rows.find((candidate) => candidate.checker === toChecker(checker));
-  if (checkerResult !== undefined) return checkerResult;
+  if (judged.rows.some((row) => row.checker === toChecker(checker)))
+    return listChosenRows({ scenario, judged }, checker)[0];
   const allowed = judged.rows.map((candidate) => candidate.checker).join(', ');
   throw badUsage(`--checker is '${checker}'; allowed here: ${allowed}`);
 }

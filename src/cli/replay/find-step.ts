@@ -5,7 +5,7 @@ import { chooseRowToExplain, recordRun } from '../../runner/explain/recording.ts
 import type { Stop, StoryLine } from '../../runner/explain/steps/line.ts';
 import { explainFailure, type Story } from '../../runner/explain/story.ts';
 import { formatRunCommand } from '../../runner/open/run-command.ts';
-import { toChecker, withChosenFirst } from '../../runner/search/accepted/choose-failure.ts';
+import { listChosenRows } from '../../runner/search/accepted/choose-failure.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 
 /** Returns the command that saves a host at the most decisive step, if the story has one. */
@@ -23,8 +23,8 @@ export function formatSaveCommand(file: string, seed: number, { lines, checker }
 
 /** Runs the scenario, and returns a step of the story of its failure. */
 export function findStep(scenario: Scenario, number: number, checker: string | undefined): StoryLine {
-  const recording = withChosenFirst(recordRun(scenario), checker);
-  const rows = recording.judged.rows.filter((row) => row.checker === (toChecker(checker) ?? row.checker));
+  const recording = recordRun(scenario);
+  const rows = checker === undefined ? recording.judged.rows : listChosenRows(recording, checker);
   const row = chooseRowToExplain({ ...recording.judged, rows });
   const story = row?.witness && explainFailure(recording, row, row.witness);
   if (story === undefined || story.traffic !== undefined)

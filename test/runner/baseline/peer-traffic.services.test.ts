@@ -19,7 +19,10 @@ async function listNotes(t, fanOut: number, depth: number): Promise<string[]> {
 }
 
 test('a baseline warns of requests between servers that multiply', async (t) => {
-  t.regex((await listNotes(t, 5, 3))[0], /the servers have 33 connections open, lately for GET \/repair…/);
+  t.regex(
+    (await listNotes(t, 5, 3))[0],
+    /the servers have 33 connections to each other \(last request: GET \/repair…\)/,
+  );
 });
 
 test('many connections in a row get no warning', async (t) => {

@@ -14,8 +14,8 @@ export function formatChoice(identity: FailureIdentity): string {
 }
 
 /** @param choice the name of a checker, with or without a suffix */
-export function toChecker(choice: string | undefined): string | undefined {
-  return choice?.replace(/-[\da-f]{8}$/, '');
+export function toChecker(choice: string): string {
+  return choice.replace(/-[\da-f]{8}$/, '');
 }
 
 /** Stories and pages show the first row of a checker. */
@@ -25,9 +25,11 @@ export function withRowFirst<Some extends Run>(run: Some, row: JudgedRow): Some 
   return { ...run, judged: { ...run.judged, rows } };
 }
 
-/** Changes nothing unless `choice` names a later failure of its checker. */
-export function withChosenFirst<Some extends Run>(run: Some, choice: string | undefined): Some {
-  const [, ...later] = run.judged.rows.filter(({ checker }) => checker === toChecker(choice));
-  const row = later.find((one) => formatChoice(identifyRow(run.scenario, one).identity) === choice);
-  return row ? withRowFirst(run, row) : run;
+/** Returns all rows of a checker or, for a name with a suffix, that failure if the run has it. */
+export function listChosenRows({ scenario, judged }: Run, choice: string): readonly JudgedRow[] {
+  return judged.rows.filter(
+    (row) =>
+      row.checker === choice ||
+      (row.checker === toChecker(choice) && formatChoice(identifyRow(scenario, row).identity) === choice),
+  );
 }

@@ -35,10 +35,12 @@ export function blameCrashPoint(
     scenario.recoveryTicks ?? DEFAULT_RECOVERY_TICKS,
     MAX_RECOVERY_FAILOVERS * failoverTicks,
   );
-  // In one run, servers may die for several reasons, or several may stay down. The story tells of only one.
+  // Servers may die for several reasons in one run. Of the hosts that stay down, a witness names only the first, so
+  // one that names a later host shows that this one has started.
+  const toHost = (node = 1): number => hostNumber(node, scenario.hosts.length);
   const isSame = ({ kind, cause, node }: TraceWitness): boolean =>
     kind === witness.kind &&
-    (checker === 'no-panic' ? `${cause}` === `${witness.cause}` : node === witness.node);
+    (checker === 'no-panic' ? `${cause}` === `${witness.cause}` : toHost(node) <= toHost(witness.node));
   const findWitness = (candidate: Scenario): TraceWitness | undefined =>
     judgeOnce(scenario, candidate).find(
       (row) => row.checker === checker && row.witness && isSame(row.witness),
@@ -58,7 +60,7 @@ export function blameCrashPoint(
   // Later crashes may change the count, and the reader sees only the whole run.
   const { lostCount } = witness;
   const scope = lostCount === confirmed.lostCount ? '' : ' in all';
-  const hosts = new Set(stops.map(({ node }) => hostNumber(node, scenario.hosts.length)));
+  const hosts = new Set(stops.map(({ node }) => toHost(node)));
   const harm = lostCount
     ? `${formatCount(lostCount, 'acknowledged write is', 'acknowledged writes are')} lost${scope}`
     : (witness.summary ?? witness.kind);
@@ -69,7 +71,7 @@ export function blameCrashPoint(
     [...hosts].sort((a, b) => a - b),
     wording,
   );
-  return `${crash}${others.length > 0 ? `, and then ${wording.names(others)}` : ''}; ${harm}`;
+  return `${crash}${others.length > 0 ? `, and ${wording.names(others)} then ${others.length > 1 ? 'go' : 'goes'} down too` : ''}; ${harm}`;
 }
 
 /** The failures of one run mostly ask for the same shorter runs. */

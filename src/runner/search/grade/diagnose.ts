@@ -3,7 +3,7 @@
 import { completeCause, findLastError, isErrorLine } from '../../../base/lib/error-cause.ts';
 import { TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { TraceWitness } from '../../../check/trace/witness.ts';
-import { listServerHosts, listTargetHosts } from '../../../sim/scenario/scenario.ts';
+import { listTargetHosts } from '../../../sim/scenario/scenario.ts';
 import { type FaultPeriod, listFaultPeriods } from '../../../sim/trace/fault-periods.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import { ClusterWatch, isUsualError } from '../../baseline/cluster-watch.ts';
@@ -105,12 +105,10 @@ function identifyRecovery(run: Observation): string | undefined {
   return row?.witness && identifyByKey(run, row);
 }
 
-/** A key names its service, but each replica may be a service of its own, and the same error is then one cause. */
+/** A key names its service, but each of the workload's targets may be a service of its own, and the same error is then one cause. */
 function identifyByKey(run: Observation, row: JudgedRow): string {
   const { identity } = identifyRow(run.scenario, row, run);
-  // Without an error's text, only the workload's targets are known to be alike.
-  const hosts = identity.cause?.length ? listServerHosts(run.scenario) : listTargetHosts(run.scenario);
-  const alike = hosts.map((host) => run.scenario.hosts[host - 1]?.process?.service);
+  const alike = listTargetHosts(run.scenario).map((host) => run.scenario.hosts[host - 1]?.process?.service);
   return shortenKey(
     formatKey(alike.includes(identity.service) ? { ...identity, service: alike[0] } : identity),
   );

@@ -107,8 +107,9 @@ function listStoringHosts({ scenario }: WatchedRun, trail: Trail, ackIndex: numb
 }
 
 function nameByFiles(id: LossId, { sightings }: Trail, ackIndex: number): LossId {
-  if (id === 'unreplicated' && hasLostSyncedFile(sightings)) return 'file-lost';
-  if (id !== 'unsynced' && id !== 'unrestored') return id;
+  const isOfFiles =
+    id === 'unreplicated' ? isDroppedDespiteSync(sightings) : id === 'unsynced' || id === 'unrestored';
+  if (!isOfFiles) return id;
   const syncs = sightings.filter(({ kind }) => kind === 'synced');
   const dropping = listHosts(sightings, 'dropped');
   if (id === 'unsynced' && dropping.some((host) => syncs.every((sync) => sync.host !== host)))
@@ -121,7 +122,7 @@ function nameByFiles(id: LossId, { sightings }: Trail, ackIndex: number): LossId
 }
 
 /** More replicas would not help against this, since one power failure can hit all of them. */
-function hasLostSyncedFile(sightings: readonly Sighting[]): boolean {
+function isDroppedDespiteSync(sightings: readonly Sighting[]): boolean {
   const last = sightings.findLast(isRemoval);
   return (
     last?.kind === 'dropped' &&

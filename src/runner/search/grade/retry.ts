@@ -86,10 +86,14 @@ export async function runRetry(
       }
       // A weaker form of the cause, which breaks no promise, must not end the search for the one that does.
       const needsPromise = findings.some((one) => one.earlier.promised && one.row?.isPromised !== false);
+      // Neither must an accepted key end the search for another.
+      const hidesOther = ({ isAccepted, key }: RowFailure): boolean =>
+        isAccepted && retry.earlier.some((one) => one.key !== key);
       if (
         retry.found.some(
           ({ failure, isPromised }) =>
-            hasSameCause(earlier, failure) && (!needsPromise || (isPromised && failure.breaksPromise)),
+            hasSameCause(earlier, failure) &&
+            (!needsPromise || (isPromised && failure.breaksPromise && !hidesOther(failure))),
         )
       )
         return;

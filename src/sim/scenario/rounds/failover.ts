@@ -12,7 +12,7 @@ export const MIN_FAILOVER_TICKS = 1000;
 /** The time for recovery, unless the scenario gives one or the failover is slow. */
 export const DEFAULT_RECOVERY_TICKS = 60_000;
 
-export const NO_FAILOVER = `no write succeeded for ${MAX_FAILOVER_TICKS / 1000} s while nobody could reach one host`;
+export const NO_FAILOVER = `no write succeeded for ${MAX_FAILOVER_TICKS / 1000} s while one host was unreachable`;
 
 export function describeFailover(failover: Failover): string {
   const bound = failover === MIN_FAILOVER_TICKS ? 'at most' : 'about';

@@ -1,3 +1,4 @@
+import { maskText } from '../../../base/os/secrets.ts';
 import { reportNote } from '../../native/snapshot/host-snapshots.ts';
 import type { NoteProgress } from '../services-code.ts';
 
@@ -9,6 +10,6 @@ export function createProgressNotes(firstMs: number): NoteProgress {
     const elapsedMs = performance.now() - startedAt;
     if (elapsedMs < dueMs) return;
     dueMs = elapsedMs * 1.25 + firstMs;
-    reportNote(`after ${Math.round(elapsedMs / 1000)} s, ${describe()}\n`);
+    reportNote(`after ${Math.round(elapsedMs / 1000)} s, ${maskText(describe())}\n`);
   };
 }

@@ -123,4 +123,8 @@ faults: [{ at: 50, pause: db1, until: 51 }, { at: 100, operation: { read: die-ap
     for (const text of [stdout, diagnosis.steps.join(), JSON.stringify(steps)]) t.regex(text, error);
     t.true(stdout.includes(`db${index + 1} died`), stdout);
   }
+  t.regex(
+    runApplication(['explain', deaths[0].file, '--checker', 'no-panic-00000000'], folder).stdout,
+    /nothing to explain/,
+  );
 });

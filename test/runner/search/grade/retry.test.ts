@@ -55,3 +55,16 @@ test('an undecided run does not count as one in which the cause was not seen', a
 test('a cause of a row without a star gets two runs', async (t) => {
   t.like(await retry({ row: 'crash', failures: [] }), { unseen: [{ runs: 2 }] });
 });
+
+test('an accepted key does not end the search for another key of its cause', async (t) => {
+  const earlier = ['accepted', 'open'].map((name) => ({ ...LOST, key: `no-panic: ${name}`, promised: true }));
+  const state = { earlier, found: [], cleanRuns: 0 };
+  const due = [...earlier];
+  const runRow = async () => ({ grade: { idle: [], reasons: {} }, failures: due.splice(0, 1) });
+  const options = { firstSeed: 1, budget: new Budget(), accepted: new AcceptedKeys([earlier[0].key]) };
+  await runRetry(state, scenario, { runRow }, options, () => ({ record: { row: 'kill' }, scenario }));
+  t.deepEqual(
+    state.found.map(({ failure }) => failure.isAccepted),
+    [true, false],
+  );
+});
