@@ -1,5 +1,7 @@
 /** Finds the messages between hosts that hold a value. */
+
 import { must } from '../../../base/lib/assert.ts';
+import { writtenValue } from '../../../base/model/operation.ts';
 import type { PacketMessage } from '../../../sim/kernel/kernel.ts';
 import type { Packet } from '../../../sim/kernel/segment.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
@@ -76,7 +78,7 @@ function followDatagrams({ events, scenario }: WatchedRun, pattern: RegExp): rea
 
 /** Returns the call that has sent the last bytes which a client of the workload read before it reported a reply. */
 export function findReplyStop(
-  { sockets = [], scenario }: WatchedRun,
+  { sockets = [], scenario, events }: WatchedRun,
   reply: Place,
 ): (Stop & Place) | undefined {
   const earlier = sockets.filter(({ eventIndex }) => eventIndex < reply.eventIndex);
@@ -85,6 +87,14 @@ export function findReplyStop(
   );
   if (read?.kind !== 'read' || read.tick < reply.tick - 1) return undefined;
   const { connection } = read;
+  // A client that waits for the end of its connection may read the reply to another request meanwhile.
+  const value = findWrittenValue(events, reply);
+  const carriers = earlier.flatMap((event) =>
+    value && event.kind === 'write' && event.host === read.host && event.bytes.includes(value)
+      ? event.connection
+      : [],
+  );
+  if (carriers.length > 0 && !carriers.includes(connection)) return undefined;
   const own = earlier.filter((event) => event.kind !== 'exit' && event.connection === connection);
   let byteCount = own.reduce(
     (sum, event) => sum + (event.kind === 'read' && event.side === read.side ? event.byteCount : 0),
@@ -96,4 +106,11 @@ export function findReplyStop(
     if (byteCount <= 0) return { host, tick, eventIndex, call: { kind: 'send', connection } };
   }
   return undefined;
+}
+
+function findWrittenValue(events: WatchedRun['events'], { eventIndex }: Place): string | null {
+  const reply = events[eventIndex];
+  if (reply?.kind !== 'replied') return null;
+  const call = events.find((event) => event.kind === 'requested' && event.request === reply.request);
+  return call?.kind === 'requested' ? writtenValue(call.operation) : null;
 }
