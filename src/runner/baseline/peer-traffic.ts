@@ -20,7 +20,7 @@ export class PeerTraffic {
   }
 
   get isExcessive(): boolean {
-    return this.#open.size > USUAL_CONNECTIONS_PER_PAIR * this.#servers.length ** 2;
+    return this.#open.size > USUAL_CONNECTIONS_PER_PAIR * this.#servers.length * this.#servers.length;
   }
 
   record(event: SocketEvent): void {
