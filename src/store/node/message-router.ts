@@ -187,8 +187,8 @@ export class MessageRouter {
       for (const record of message.records) {
         const { key } = record;
         if (!blockedKeys.includes(key)) continue;
-        // A ballot would find the record of a replica. A node that has lost entries cannot tell a purged value.
-        const mayPropose = !view.getReplicas(key).includes(from) && this.#parts.relearning.canAnswerForAll;
+        // A node that has lost entries cannot tell a purged value.
+        const mayPropose = this.#parts.relearning.canAnswerForAll;
         dispatcher.consensus.repropose(key, now, effects, undefined, mayPropose ? record : undefined);
       }
     for (const { key } of message.records)

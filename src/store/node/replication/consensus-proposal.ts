@@ -77,7 +77,7 @@ export class ConsensusProposal {
   plan: ProposalPlan | undefined;
   /**
    * For a repair: the record that a promise has kept out. If a majority has none, nothing is decided, and this one is
-   * proposed. Its sender may no longer be a replica, so that no ballot would find it there.
+   * proposed. Its sender may no longer be a replica, or may always reply last, so that no ballot would find it there.
    */
   offered: StoredRecord | undefined;
   /** The records returned by the query or by phase 1. */
