@@ -14,6 +14,8 @@ export interface TraceFormat {
   /** Returns a 32-bit hash, for the run's digest. */
   readonly hashMessage: (message: AnyMessage) => number;
   readonly formatMessage: (message: AnyMessage) => string;
+  /** Returns the size of a packet in bytes. It is computed on each call, so a run that does not ask pays nothing. */
+  readonly measureMessage: (message: AnyMessage) => number;
   /** Returns the form in `trace.ndjson`. */
   readonly messageToJson: (message: AnyMessage) => unknown;
   readonly hashNote: (note: AnyNote) => number;

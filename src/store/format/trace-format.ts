@@ -7,6 +7,7 @@ import type { Message } from '../node/message.ts';
 import type { Note } from '../node/note.ts';
 import { timerInstance, timerPurpose } from '../node/timer.ts';
 import { formatMessage, hashMessage, messageToJson } from './message.ts';
+import { measureMessage } from './message-size.ts';
 import { hashNote, NOTES, noteField } from './note.ts';
 
 declare module '../../sim/trace/kinds.ts' {
@@ -25,6 +26,7 @@ declare module '../../sim/trace/kinds.ts' {
 export const STORE_TRACE_FORMAT: TraceFormat = {
   hashMessage,
   formatMessage,
+  measureMessage,
   messageToJson,
   hashNote: (note) => hashNote(isProcessNote(note) ? toSaidNote(note) : note),
   formatNote: (note) => formatByTable(NOTES, note),

@@ -1,8 +1,8 @@
 import { readScenarioFile } from '../../../src/runner/open/parse/scenario-file.ts';
 import { simulate } from '../../../src/runner/run/simulate.ts';
 import type { TraceEvent } from '../../../src/sim/trace/event.ts';
+import { measureMessage } from '../../../src/store/format/message-size.ts';
 import type { DetectorName } from '../../../src/store/node/settings.ts';
-import { messageBytes } from './message-bytes.ts';
 
 /** Nobody is measured before, so that all have joined. */
 const SETTLED = 12_000;
@@ -48,9 +48,7 @@ class Watch {
 
   see(event: TraceEvent): void {
     if (event.tick < SETTLED) return;
-    if (event.kind === 'sent' && event.message.kind !== 'guest' && event.tick < CRASH) {
-      this.bytes += messageBytes(event.message);
-    }
+    if (event.kind === 'sent' && event.tick < CRASH) this.bytes += measureMessage(event.message);
     if (event.kind !== 'noted') return;
     const { note, node, tick } = event;
     if (note.kind !== 'member-suspected') return;
