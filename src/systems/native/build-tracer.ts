@@ -27,7 +27,7 @@ export function buildTracer(): TracerLookup {
   if (spawnSync('cc', ['--version']).status !== 0)
     return reportMissing(`there is no C compiler (cc) to build it; install one (${INSTALL_COMMAND})`);
   process.stderr.write(`Building the tracer, once, into ${findCacheFolder('tracers')}\n`);
-  // With -w, the new warnings of another compiler do not stop the build.
+  // With -w, warnings do not push an error out of the quoted lines.
   const { stderr, error } = spawnSync('/bin/sh', [SCRIPT, path, '-s', '-w'], { encoding: 'utf8' });
   if (isExecutable(path)) return { kind: 'found', path };
   const output = error?.message ?? stderr.trim().split('\n').slice(-QUOTED_LINES).join('\n');

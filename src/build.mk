@@ -1,0 +1,97 @@
+# The rules that build the program, the player and the package. The Makefile includes them.
+# Every step leaves a file whose time says when it was last done, so a second run has nothing to do.
+
+bin := node_modules/.bin
+# Each checker works out the shared types anew. With two, and fewer collections, tsc takes a third less processor time.
+tsc = GOGC=400 $(bin)/tsc $(1) --checkers 2
+check-node := sh src/api/pack/check-node.sh
+vite = $(check-node) && $(bin)/vite build --config src/web/$(1) --logLevel warn
+# What the build writes into src; .gitignore lists the same.
+generated := src/api/scenario-fields.ts src/scenario
+src := $(shell find src -mindepth 1 $(patsubst %,-path % -prune -o,src/web $(generated)) -print)
+page := $(shell find src/web -not -name '*.md' -not -path '*/pictures*'; find testcases -name '*.conf' -o -name '*.yaml')
+# The sources that a step has listed in a file when it last ran, or else all.
+inputs = $(or $(wildcard $(shell grep -sv ^node_modules $(1))),$(src))
+
+# The lock file has no addresses, so npm would first fetch the list of all versions of each package. It prefers a
+# shrinkwrap file, which has them for the time of the installation. A registry with other addresses takes the slow way.
+npm-ci := npm ci --ignore-scripts --no-audit --no-fund
+node_modules/.package-lock.json: package-lock.json
+	@$(check-node)
+	@trap 'rm -f npm-shrinkwrap.json' EXIT INT TERM; \
+	  node src/api/pack/add-addresses.mjs "$$(npm config get registry)" <$< >npm-shrinkwrap.json && $(npm-ci) || \
+	  { rm npm-shrinkwrap.json && $(npm-ci); }
+	@touch $@
+
+# The types of a scenario object, from the schema. The compiler needs them, so esbuild builds their generator.
+src/api/scenario-fields.ts: node_modules/.package-lock.json $(call inputs,dist/inputs/scenario-types.cjs.txt)
+	@node src/api/pack/bundle.mjs pack/scenario-types.cjs
+	@node dist/pack/scenario-types.cjs >$@
+
+# Paths of a built checkout that programs written for 0.1.0 import. Each re-exports the file that took its place.
+old-paths := src/scenario/protocol.ts dist/src/client/client.js dist/src/client/client.d.ts
+
+src/scenario/protocol.ts: src/build.mk
+	@mkdir -p $(@D) && echo "export type * from '../sim/scenario/protocol.ts';" >$@
+
+dist/src/client/client.js dist/src/client/client.d.ts: src/build.mk | dist/.client
+	@mkdir -p $(@D) && echo "export * from '../../client/store/client/client.js';" >$@
+
+sources := node_modules/.package-lock.json tsconfig.json $(src) src/api/scenario-fields.ts
+
+dist/.client: node_modules/.package-lock.json tsconfig.json src/tsconfig.client.json $(call inputs,dist/.client)
+	@$(call tsc,-p src/tsconfig.client.json)
+	@cd dist/client && find * -name '*.js' | sed 's|\(.*\)js|src/\1ts|' >../.client
+
+# Checks the types, and compiles for the tests. The bundles are made from the sources, and do not wait for it.
+dist/.sources: $(sources)
+	@$(call tsc,-b src)
+	@cp src/store/server/grpc/*.proto dist/src/store/server/grpc/
+	@touch $@
+
+# The tracer for programs in virtual time, where there is a C compiler for its machine. A package also gets the tracers
+# of the other processors for which there is a cross compiler with its C library.
+tracer-sources := $(shell find src/systems/native -name '*.[ch]' -o -name '*.lds' -o -name build.sh)
+processors := $(if $(filter Linux,$(shell uname -s)),x86_64 aarch64)
+processor := $(filter $(shell uname -m),$(processors))
+own-tracer := $(if $(shell command -v cc 2>/dev/null),$(processor:%=dist/tracers/%/pace))
+can-build = $(filter /%,$(shell $(1)-linux-gnu-gcc -print-file-name=libc.a 2>/dev/null))
+cross-tracers := $(foreach other,$(filter-out $(processor),$(processors)),$(if $(call can-build,$(other)),dist/tracers/$(other)/pace))
+
+# Most commands need no tracer, so a failure only leaves the file missing. Targets that need it call `require-tracers`.
+require-tracers = for tracer in $(1); do [ -x $$tracer ] || { cat $$tracer.log >&2; exit 1; }; done
+dist/tracers/%/pace: $(tracer-sources)
+	@mkdir -p $(@D)
+	@if PROCESSOR=$* src/systems/native/build.sh $@ 2>$@.log; then cat $@.log; else rm -f $@; \
+	  echo "The tracer, which only real programs need, was not built: $$(tail -n 1 $@.log). See $@.log"; fi >&2
+	@mkdir -p dist/src/systems/native && ln -sfn ../../../tracers dist/src/systems/native/tracers
+
+# The player that `--report` puts into a page. Vite is slow, so the node's code is added with the bundles.
+dist/pack/report.js: $(filter-out src/store/node% testcases/% $(generated),$(sources) $(page)) | src/api/scenario-fields.ts
+	@$(call vite,vite.report.config.ts)
+
+dist/.bundles: $(sources) package.json dist/pack/report.js
+	@touch $@.start && node src/api/pack/bundle.mjs
+	@mkdir -p dist/orrery_flow && cp src/runner/search/flow/hook/python/*.py dist/orrery_flow/
+	@cp src/store/server/grpc/*.proto $(addprefix src/systems/native/origins/,origins.rb sitecustomize.py) dist/
+	@mv $@.start $@
+
+Application: dist/.bundles | $(own-tracer) $(old-paths)
+	@install src/cli/launcher.sh dist/launcher.new && mv dist/launcher.new dist/launcher.cjs && ln -sf dist/launcher.cjs $@
+	@sh src/api/pack/warm-up.sh
+
+# Like the bundles, the player is built without a check of types, so that any node that runs can be watched.
+dist/.site: $(sources) $(page)
+	@$(call vite,vite.config.ts)
+	@touch $@
+
+dist/.page-types: dist/.sources $(page)
+	@$(bin)/vue-tsc -p src/web
+	@touch $@
+
+# What the npm package holds besides: types, one file for each entry, and the licences of what the bundles hold.
+dist/.package: $(own-tracer) Application dist/.site dist/.page-types $(cross-tracers)
+	@$(call require-tracers,$(own-tracer) $(cross-tracers))
+	@$(bin)/dts-bundle-generator --silent --no-check --config src/api/pack/types.json
+	@node dist/src/api/pack/notices.js dist/inputs dist/third-party.txt
+	@touch $@

@@ -1,0 +1,78 @@
+import { execFileSync, spawnSync } from 'node:child_process';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { machine } from 'node:os';
+import { join } from 'node:path';
+import test, { type ExecutionContext } from 'ava';
+import { temporaryFolder } from '../cli/application.ts';
+import { needs, TRACER } from '../needs.ts';
+import { repositoryRoot } from '../tidy/repository.ts';
+
+const TRACER_FILE = `dist/tracers/${machine()}/pace`;
+
+/** Copies the sources. In the copy, each of `programs` is replaced by a line of shell. */
+function copyCheckout(t: ExecutionContext, programs: Readonly<Record<string, string>> = {}) {
+  const cwd = temporaryFolder(t);
+  const copy = 'cp -R Makefile .gitattributes .biome.json *.json src "$0" && cp test/*.mk test/*.json "$0/test"';
+  for (const folder of ['bin', 'test', 'testcases']) mkdirSync(join(cwd, folder));
+  execFileSync('sh', ['-c', copy, cwd], { cwd: repositoryRoot });
+  for (const [name, line] of Object.entries(programs))
+    writeFileSync(join(cwd, 'bin', name), `#!/bin/sh\n${line}\n`, { mode: 0o755 });
+  const env = { PATH: `${cwd}/bin:${process.env['PATH']}` };
+  return { cwd, run: (command: string) => spawnSync('sh', ['-c', command], { cwd, env, encoding: 'utf8' }) };
+}
+
+test('make installs nothing under a Node that Vite does not support', (t) => {
+  const { packages } = JSON.parse(readFileSync(join(repositoryRoot, 'package-lock.json'), 'utf8'));
+  t.is(packages['node_modules/vite'].engines.node, '^20.19.0 || >=22.12.0', 'update check-node.sh');
+  const { run } = copyCheckout(t, { node: 'echo $VERSION', npm: 'echo installing; exit 1' });
+  for (const version of ['', 'v8.17.0', 'v18.19.1', 'v20.9.0', 'v20.18.3', 'v21.7.3', 'v22.2.0', 'v22.11.0']) {
+    const { status, stdout, stderr } = run(`VERSION=${version} make own-tracer=`);
+    t.deepEqual([status, stdout], [2, ''], version);
+    t.regex(stderr, /needs Node 20\.19\+, 22\.12\+/);
+  }
+  for (const version of ['v20.19.0', 'v22.12.0', 'v23.0.0', 'v24.1.0'])
+    t.regex(run(`VERSION=${version} make own-tracer=`).stdout, /installing/, version);
+});
+
+for (const [argument, reason] of [
+  ['-static', 'a static C library is missing'],
+  ['linux/seccomp.h', "Linux's headers are missing"],
+  ['-DVDSO', 'failed on its sources'],
+] as const)
+  needs(TRACER).test(`a compiler that fails on ${argument} stops only the package`, (t) => {
+    const cc = `case "$*" in *${argument}*) echo 'the details' >&2; exit 1 ;; esac`;
+    const { cwd, run } = copyCheckout(t, { cc, 'musl-gcc': cc, node: 'true' });
+    run(`mkdir -p $(dirname ${TRACER_FILE}) && touch -t 200001010000 ${TRACER_FILE}`);
+    const make = 'make cross-tracers= old-paths= -o dist/.bundles -o dist/.site -o dist/.page-types';
+    const built = run(make);
+    t.is(built.status, 0);
+    t.regex(built.stderr, new RegExp(`^The tracer.*${reason}.*\n$`));
+    t.true(existsSync(join(cwd, 'Application')));
+    t.false(existsSync(join(cwd, TRACER_FILE)), 'an outdated tracer is removed');
+    const packaged = run(`${make} package`);
+    t.is(packaged.status, 2);
+    t.regex(packaged.stderr, /the details/);
+  });
+
+needs(TRACER).test("the compiler's warnings are errors only on request", (t) => {
+  const { run } = copyCheckout(t, { cc: 'echo "$*"', 'musl-gcc': 'echo "$*"' });
+  t.notRegex(run(`make ${TRACER_FILE}`).stdout, /-Werror/);
+  t.regex(run(`TRACER_CFLAGS=-Werror make ${TRACER_FILE}`).stdout, /-Werror.*-DVDSO/);
+});
+
+test('a checkout with core.autocrlf=true has no carriage returns', (t) => {
+  const { stdout } = copyCheckout(t).run(
+    'git init -q && git add .gitattributes Makefile src/api/pack && ' +
+      'git -c core.autocrlf=true checkout-index --all --prefix=clone/ && cat clone/Makefile clone/src/api/pack/*',
+  );
+  t.regex(stdout, /^#!\/bin\/sh\n/m);
+  t.false(stdout.includes('\r'));
+});
+
+test('types are checked for lint and the package, and not for the player', (t) => {
+  const { run } = copyCheckout(t);
+  const listSteps = (target: string) => run(`make --dry-run ${target}`).stdout.match(/tsc -[bp] src(\/web)?(?=\s)|vite\.config/g)?.sort().join();
+  t.is(listSteps('site'), 'vite.config');
+  t.is(listSteps('lint'), 'tsc -b src,tsc -p src/web');
+  t.is(listSteps('package'), 'tsc -b src,tsc -p src/web,vite.config');
+});
