@@ -86,7 +86,7 @@ function failWrites(
   const listParts = (restart: SwarmKind): readonly FaultGenerator[] => [
     phases(hit(kind, 'all', 1), hit(restart, 'all', BRIEF, { rest: BRIEF, play: takeDown })),
     phases(hit(kind, 'all', 1, { rest: 2, ...second }), hit(restart, 'all', BRIEF, { rest: BRIEF })),
-    phases(hit(kind, 'majority', 1, { rest: 2 }), inTurn(restart, 'leader', BRIEF)),
+    phases(hit(kind, 'all-but-leader', 1, { rest: 2 }), inTurn(restart, 'leader', BRIEF)),
   ];
   const mixed = [0, 1, 2].map(
     (index): FaultGenerator =>

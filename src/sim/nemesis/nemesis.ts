@@ -13,8 +13,8 @@ import type { ActLog } from './act-log.ts';
 import type { Context } from './context.ts';
 import type { Moment } from './moments.ts';
 
-/** A number names one host. During a run, `one` is the host whose last fault is longest ago, and `majority` is all followers. */
-export type Target = 'one' | 'minority' | 'majority' | 'all' | 'leader' | number;
+/** A number names one host. During a run, `one` is the host whose last fault is longest ago. */
+export type Target = 'one' | 'minority' | 'majority' | 'all-but-leader' | 'all' | 'leader' | number;
 
 export interface TargetedFault extends Fault {
   readonly target: Target;
@@ -49,7 +49,7 @@ export function isDestructive(fault: Fault | undefined): boolean {
 }
 
 export function takesMajority({ target, isWide }: TargetedFault): boolean {
-  return isWide ?? (target === 'all' || target === 'majority');
+  return isWide ?? (target === 'all' || target === 'majority' || target === 'all-but-leader');
 }
 
 /** Whether the scenario promises to survive this. A cluster rests around a lost disk, and its hosts come back. */
@@ -75,14 +75,14 @@ export function drawVictims(
   const group = random.pick('group', groups);
   const order = random.shuffle('hosts', group.hosts);
   if (typeof target === 'number') return { hosts: [target], order };
-  const counts = {
-    one: 1,
-    leader: 1,
-    minority: Math.max(1, group.minority),
-    majority: majorityOf(order.length),
-  };
-  const hosts = target === 'all' ? groups.flatMap((one) => one.hosts) : order.slice(0, counts[target]);
+  const hosts = target === 'all' ? groups.flatMap((one) => one.hosts) : takeHosts(target, order, group);
   return { hosts: hosts.sort((a, b) => a - b), order, hitsLeader: target === 'leader' && canHitLeader };
+}
+
+function takeHosts(target: Target, order: readonly number[], group: HostGroup | undefined): number[] {
+  assert(target !== 'all-but-leader', 'only a step with a script can leave out the leader');
+  if (target === 'majority') return order.slice(0, majorityOf(order.length));
+  return order.slice(0, (target === 'minority' && group?.minority) || 1);
 }
 
 export class Nemesis {
@@ -120,8 +120,7 @@ export class Nemesis {
     if (typeof target === 'number') return [target];
     if (target === 'all') return this.#context.limits.groups.flatMap(({ hosts }) => hosts);
     const members = this.listMembers(group);
-    if (target === 'one' || target === 'minority')
-      return members.slice(0, (target !== 'one' && group?.minority) || 1);
+    if (target !== 'leader' && target !== 'all-but-leader') return takeHosts(target, members, group);
     const leader = this.#context.findLeader(members);
     return target === 'leader' ? [leader] : members.filter((host) => host !== leader);
   }

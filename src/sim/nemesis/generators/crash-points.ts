@@ -149,7 +149,7 @@ class CrashPointSearch implements Crashes {
   /** The others write meanwhile, which also shows the points that only many writes reach. */
   *#letHostLag(writeCount = LAG_WRITES): Ticks<readonly number[]> {
     const { context, nemesis, crashPoints } = this.#stage;
-    const hosts = this.#round.target === 'all' ? nemesis.choose('majority').slice(0, 1) : this.#victims;
+    const hosts = this.#round.target === 'all' ? nemesis.choose('all-but-leader').slice(0, 1) : this.#victims;
     const [since, until] = [
       context.writeCount,
       Math.min(this.#lastTick, context.tick + context.limits.failoverTicks),

@@ -83,7 +83,7 @@ export function* isolateNewLeaders(stage: Stage, round: Round): Ticks {
 /** All hosts fail. A follower goes first and the target returns last, so that of three hosts only one has the latest write. */
 export function* failInTurn(stage: Stage, round: Round): Ticks {
   const { context, nemesis, client } = stage;
-  const followers = nemesis.choose('majority');
+  const followers = nemesis.choose('all-but-leader');
   const late = round.target === 'one' ? followers.slice(0, 1) : nemesis.choose(round.target);
   const early = followers.filter((host) => !late.includes(host)).slice(0, 1);
   const others = nemesis.choose('all').filter((host) => ![...early, ...late].includes(host));
@@ -144,5 +144,5 @@ function begin(
 
 /** A generator names the hosts of the other groups by their numbers. */
 function chooseVictims({ context, nemesis }: Stage, { target, isWide }: Round): readonly number[] {
-  return nemesis.choose(target, isWide || target === 'majority' ? undefined : context.limits.groups[0]);
+  return nemesis.choose(target, isWide || target === 'all-but-leader' ? undefined : context.limits.groups[0]);
 }
