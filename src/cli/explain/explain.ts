@@ -7,7 +7,7 @@ import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
 import { badUsage } from '../../base/os/user-error.ts';
 import type { TraceWitness } from '../../check/trace/witness.ts';
 import { findOdds, findSteepestRise, MAX_SAMPLED_TICKS } from '../../runner/explain/futures.ts';
-import { identifyRow } from '../../runner/explain/identity/failures.ts';
+import { identifyRow, replayLoss } from '../../runner/explain/identity/failures.ts';
 import { chooseRowToExplain, type Recording, recordRun } from '../../runner/explain/recording.ts';
 import { explainFailure, type Story } from '../../runner/explain/story.ts';
 import { InternalError } from '../../runner/open/internal-error.ts';
@@ -188,10 +188,11 @@ function recordSmallestRun(
   const original = runAndJudge(scenario);
   const row = findCheckerResult(original, checker);
   const budget = new Budget(shrinkTimeMs);
-  const knownFailure = row?.witness && shrinkTimeMs > 0 ? identifyRow(scenario, row) : undefined;
+  const knownFailure =
+    row?.witness && shrinkTimeMs > 0 ? identifyRow(scenario, row, replayLoss(scenario, row)) : undefined;
   const shrunk =
     knownFailure &&
-    shrink(scenario, knownFailure.fingerprint, {
+    shrink(original.scenario, knownFailure.fingerprint, {
       knownFailure,
       runs: MAX_SHRINK_RUNS,
       shouldStop: () => budget.isSpent,

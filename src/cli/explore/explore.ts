@@ -9,8 +9,10 @@ import { openRun } from '../../runner/open/open-run.ts';
 import { formatRunCommand } from '../../runner/open/run-command.ts';
 import { formatExploration } from '../../runner/report/terminal/exploration.ts';
 import { formatHeadline } from '../../runner/report/terminal/run.ts';
+import { playRun } from '../../runner/run/judge-run.ts';
 import { runsServices } from '../../runner/run/scenario-kind.ts';
 import { exploreSchedules } from '../../runner/search/packets/explore-schedules.ts';
+import { findScripts } from '../../sim/nemesis/interpreter.ts';
 import { err, out, warn } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { ProgressLine } from '../progress-line.ts';
@@ -59,7 +61,7 @@ export async function explore(options: ExploreOptions): Promise<ExitStatus> {
   out.line(formatHeadline(name, scenario.title, seed, paint));
   const progress = new ProgressLine(maxRuns);
   const result = await runGuarded(formatRunCommand(file, seed, 'explore'), () =>
-    exploreSchedules(scenario, {
+    exploreSchedules(findScripts(scenario) ? playRun(scenario).scenario : scenario, {
       maxDeviations,
       maxDelayTicks,
       firstTick,

@@ -12,8 +12,9 @@ import { describeRecording } from '../../runner/report/recording/describe-record
 import { withoutExpectedViolations } from '../../runner/report/recording/played-run.ts';
 import { formatRecordedRun } from '../../runner/report/recording/recorded-run.ts';
 import type { ServicesRun } from '../../runner/report/recording/services/services-run.ts';
-import { toPlayed } from '../../runner/run/played-scenario.ts';
+import { playRun } from '../../runner/run/judge-run.ts';
 import { runsServices } from '../../runner/run/scenario-kind.ts';
+import { findScripts } from '../../sim/nemesis/interpreter.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { parseChanges } from './parse-changes.ts';
 
@@ -30,6 +31,7 @@ export class RunRoutes {
   readonly #changes: readonly ScenarioChange[];
   /** The run of a finding of `race`, which the scenario alone does not give. */
   readonly #finding: ServicesRun | undefined;
+  #played: Scenario | undefined;
 
   constructor(run: OpenedRun, changes: readonly ScenarioChange[], finding?: ServicesRun) {
     this.#finding = finding;
@@ -58,10 +60,11 @@ export class RunRoutes {
       if (this.#finding) return reply(response, 200, 'application/json', JSON.stringify(this.#finding));
       const { scenario } = this.#run;
       // With added faults, a violation that the testcase expects may no longer occur, which is not a failure.
-      const change = (): Scenario =>
-        changes.length === 0
-          ? scenario
-          : withoutExpectedViolations(changeScenario(toPlayed(scenario), changes));
+      const change = (): Scenario => {
+        if (changes.length === 0) return scenario;
+        this.#played ??= findScripts(scenario) ? playRun(scenario).scenario : scenario;
+        return withoutExpectedViolations(changeScenario(this.#played, changes));
+      };
       // Services cannot be simulated from inside a promise callback.
       const json = await runInMacrotask(() => recordAsJson(change(), this.#run.file));
       reply(response, 200, 'application/json', json);

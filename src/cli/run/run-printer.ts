@@ -10,8 +10,8 @@ import type { Paint } from '../../runner/report/terminal/paint.ts';
 import type { RunSummary } from '../../runner/report/terminal/run.ts';
 import { createWording } from '../../runner/run/create-wording.ts';
 import { isService } from '../../runner/run/scenario-kind.ts';
-import { findInterpreter } from '../../runner/run/simulation.ts';
-import { findScripts } from '../../sim/nemesis/interpreter.ts';
+import type { RunListeners } from '../../runner/run/simulate.ts';
+import { findScripts, type Played } from '../../sim/nemesis/interpreter.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { err } from '../output.ts';
@@ -45,7 +45,7 @@ export class RunPrinter {
   }
 
   /** Prints the title, and then the acts (faults and requests) as `run` reports them. */
-  printDuring<Result>(run: (onRareEvent: (event: RareEvent) => void) => Result): Result {
+  printDuring<Result>(run: (listeners: Pick<RunListeners, 'onRareEvent' | 'onPlayed'>) => Result): Result {
     const { kind, name } = this.#testcase;
     const scenario = this.#scenario;
     this.#head = RUN_FORMATTERS[kind].formatHead(name, scenario, this.#paint);
@@ -58,10 +58,8 @@ export class RunPrinter {
     const actFormatter = createFormatter(scenario);
     // The details of a fault are in its act, which a script chooses only during the run.
     const heldEvents: RareEvent[] | undefined = findScripts(scenario) && [];
-    const end = (): void => {
-      const formatter = heldEvents
-        ? createFormatter(findInterpreter(scenario)?.played ?? scenario)
-        : actFormatter;
+    const onPlayed = (played: Played): void => {
+      const formatter = createFormatter(played.scenario);
       printActs([...(heldEvents ?? []).flatMap((event) => formatter.add(event)), ...formatter.end()]);
     };
     const progress = new RunProgress(scenario.endTick);
@@ -75,11 +73,10 @@ export class RunPrinter {
     };
 
     try {
-      const result = progress.showDuring(() => run(onRareEvent));
-      end();
+      const result = progress.showDuring(() => run({ onRareEvent, onPlayed }));
+      printActs(actFormatter.end());
       return result;
     } catch (error) {
-      if (heldEvents) end();
       this.#print(this.#heldActs);
       throw error;
     }

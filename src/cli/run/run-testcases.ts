@@ -86,8 +86,8 @@ function runAndPrint(testcase: Testcase, context: RunContext): RunSummary {
   const { seed, command, folder, trace: isTraced, quiet, print, paint } = context;
   const scenario = testcase.build(seed);
   const printer = new RunPrinter(testcase, scenario, print, paint);
-  const result = printer.printDuring((onRareEvent) =>
-    runTestcase({ testcase, scenario, folder, isTraced, onRareEvent }),
+  const result = printer.printDuring((listeners) =>
+    runTestcase({ testcase, scenario, folder, isTraced, ...listeners }),
   );
   const copiedLogs = hasClassicLogs(testcase) ? copyLogs(folder) : [];
   const run = { result, folder, copiedLogs, command };

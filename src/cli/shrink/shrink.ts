@@ -9,7 +9,7 @@ import { writeFile } from '../../base/os/make-folder.ts';
 import { quotePath } from '../../base/os/quote.ts';
 import { badInput } from '../../base/os/user-error.ts';
 import { isMissed } from '../../check/points-table.ts';
-import { type Failure, findFailures } from '../../runner/explain/identity/failures.ts';
+import { type Failure, identifyRun } from '../../runner/explain/identity/failures.ts';
 import { runGuarded } from '../../runner/open/internal-error.ts';
 import { formatMovedScenario } from '../../runner/open/moved-scenario.ts';
 import type { OpenedRun } from '../../runner/open/open-run.ts';
@@ -29,6 +29,7 @@ import { shrinkSchedule } from '../../runner/search/race/shrink-schedule.ts';
 import { type ShrunkTestcase, shrinkFailure } from '../../runner/search/sweep/shrink-run.ts';
 import { formatRegressionName } from '../../runner/shrink/regression.ts';
 import { MAX_CONFIRMING_RUNS, type ShrinkOptions } from '../../runner/shrink/shrink.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';
 import type { Wording } from '../../sim/trace/format/wording.ts';
 import { err, out, warn } from '../output.ts';
@@ -54,7 +55,7 @@ export async function runShrinkCommand(options: ShrinkCommandOptions): Promise<E
   if (scenario.race !== undefined) return shrinkFinding(run, options);
   const command = formatRunCommand({ ...options, file: options.target }, scenario.seed, 'shrink');
   const budget = new Budget(options.timeLimitMs);
-  const failure = await runGuarded(command, () => chooseFailure(run, options.checker));
+  const [failure, played] = await runGuarded(command, () => chooseFailure(run, options.checker));
   const defaultName = formatRegressionName(failure, { testcase, seed: scenario.seed });
   const file = chooseFile(options, defaultName);
   out.line(`${testcase}  seed ${scenario.seed}: ${formatKey(failure.identity)}`);
@@ -66,7 +67,7 @@ export async function runShrinkCommand(options: ShrinkCommandOptions): Promise<E
   const onText = isSlow ? (text: string) => replaceFile(file, text) : undefined;
   if (isSlow) out.line(`  the progress is saved to ${file}`);
   const shrunk = await runGuarded(command, () =>
-    shrinkFailure(run, failure, file, {
+    shrinkFailure({ ...run, scenario: played }, failure, file, {
       ...createLimits(options.maxRuns, budget, progress, wording),
       onText,
     }),
@@ -166,8 +167,8 @@ function explainNoFailure(opened: OpenedRun, checker: string | undefined): strin
  * Chooses the failure to shrink: by default, the first unmet expectation or protocol error. A failure that
  * the testcase expects can only be selected by naming its checker.
  */
-function chooseFailure(run: OpenedRun, checker: string | undefined): Failure {
-  const failures = findFailures(run.scenario);
+function chooseFailure(run: OpenedRun, checker: string | undefined): readonly [Failure, Scenario] {
+  const { failures, scenario } = identifyRun(run.scenario);
   // A failure without a checker's result (`row`) is an error that aborted the run, which then has no digest.
   const ranToCompletion = failures.every(({ row }) => row !== undefined);
   if (run.saved !== undefined && ranToCompletion)
@@ -176,5 +177,5 @@ function chooseFailure(run: OpenedRun, checker: string | undefined): Failure {
     checker === undefined ? row?.met === false || identity.checker === 'protocol' : row?.checker === checker,
   );
   if (failure === undefined) throw badInput(`nothing to shrink: ${explainNoFailure(run, checker)}`);
-  return failure;
+  return [failure, scenario];
 }

@@ -3,7 +3,6 @@
 import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
 import type { Testcase } from '../open/testcase.ts';
 import { dropSnapshots } from '../run/snapshots.ts';
-import { runRounds } from '../search/explore/rounds/run-rounds.ts';
 import {
   type FindingsToShrink,
   type ShrunkFinding,
@@ -31,10 +30,8 @@ export function createExploreExecutor(testcase: Testcase, seed: number): Explore
           ...testcase.build(plannedBy),
           seed: trial.seed,
         };
-        if (shrink === undefined) return { result: (trial.rounds ? runRounds : runTrial)(scenario, trial) };
-        return {
-          shrunk: shrinkFindings(withTrial(scenario, trial), testcase.name, shrink),
-        };
+        if (shrink === undefined) return { result: runTrial(scenario, trial) };
+        return { shrunk: shrinkFindings(withTrial(scenario, trial), testcase.name, shrink) };
       }),
     close: () => dropSnapshots(testcase.build(seed)),
   };

@@ -22,12 +22,11 @@ import { describeServicesRun, toShownRun } from '../report/pages/describe-servic
 import { formatHash } from '../run/failure-identity.ts';
 import { dropSnapshots } from '../run/snapshots.ts';
 import { shortenKey } from '../search/accepted/failure-key.ts';
-import { runRounds } from '../search/explore/rounds/run-rounds.ts';
-import type { Trial, TrialResult } from '../search/explore/trial.ts';
+import type { Trial } from '../search/explore/trial.ts';
 import { withTrial } from '../search/explore/trial.ts';
 import { diagnose } from '../search/grade/diagnose.ts';
 import type { Grader, RowResult, RowTask } from '../search/grade/grade-store.ts';
-import { runGraded } from '../search/grade/graded-run.ts';
+import { type AimedResult, runAimed, runGraded } from '../search/grade/graded-run.ts';
 import type { SavedFailure } from '../search/grade/row.ts';
 import { isSameFailure } from '../search/grade/row.ts';
 import type { RecordedFailure } from '../search/grade/run-failure.ts';
@@ -42,7 +41,7 @@ type GradeTask =
   | { readonly row: RowTask; readonly destination: Destination }
   | { readonly trial: Trial; readonly choice: RoundChoice; readonly expectations: readonly Expectation[] };
 
-type GradeExecutor = Executor<GradeTask, RowReply | TrialResult>;
+type GradeExecutor = Executor<GradeTask, RowReply | AimedResult>;
 
 export function createGradeExecutor(testcase: Testcase, seed: number): GradeExecutor {
   return {
@@ -50,7 +49,7 @@ export function createGradeExecutor(testcase: Testcase, seed: number): GradeExec
       runInMacrotask(() => {
         if ('row' in task) return runRow(testcase, task.row, task.destination);
         const { trial, choice, expectations } = task;
-        return runRounds({ ...build(testcase, trial.seed, choice), expectations }, trial);
+        return runAimed({ ...build(testcase, trial.seed, choice), expectations }, trial);
       }),
     close: () => dropSnapshots(testcase.build(seed)),
   };
@@ -71,7 +70,7 @@ export function toGrader(executor: GradeExecutor, scenario: string, folder: stri
       return result;
     },
     runTrial: (trial, choice, expectations) =>
-      executor.run({ trial, choice, expectations }) as Promise<TrialResult>,
+      executor.run({ trial, choice, expectations }) as Promise<AimedResult>,
   };
 }
 
@@ -85,16 +84,10 @@ function runRow(
   destination: Destination,
 ): RowReply {
   const scenario = build(testcase, seed, choice);
-  const options = {
-    isNamed: choice?.plan !== undefined,
-    isCalm: name === NO_FAULT,
-  };
-  const result = catchError(TracerError, () =>
-    runGraded(trial ? withTrial(scenario, trial) : scenario, options),
-  );
+  const result = catchError(TracerError, () => runGraded(trial ? withTrial(scenario, trial) : scenario));
   if (result instanceof Error)
     return {
-      grade: { passed: [], idle: [], reasons: { tracer: result.message }, models: [], tested: undefined },
+      grade: { passed: [], failed: [], idle: [], reasons: { tracer: result.message }, models: [] },
       failures: [],
     };
   const failures = result.failures.filter((failure) => !known.some((mark) => isSameFailure(mark, failure)));

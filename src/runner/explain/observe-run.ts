@@ -1,14 +1,12 @@
 /** Runs a scenario so that it can be explained: with all events and, for services, their use of sockets. */
 
-import { catchError } from '../../base/lib/attempt.ts';
 import { groupBy } from '../../check/collections.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import type { SocketEvent } from '../../sim/trace/socket-event.ts';
-import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
+import type { SimulationOptions } from '../../sim/world/simulation-options.ts';
 import type { JudgedRun } from '../run/judge.ts';
-import { type RunVerdicts, runAndJudge } from '../run/judge-run.ts';
-import { toPlayed } from '../run/played-scenario.ts';
+import { playRun, type RunRecord } from '../run/judge-run.ts';
 import { runUntilFailure } from '../run/run-until-failure.ts';
 import { type RunListeners, simulate } from '../run/simulate.ts';
 import type { ObservedRun, PlacedSocketEvent } from './traffic/describe-traffic.ts';
@@ -16,11 +14,9 @@ import { type DiskListener, DiskRecorder } from './trail/disk-recorder.ts';
 import type { PlacedDiskEvent } from './trail/sighting.ts';
 import { isOfCluster } from './trail/tell-cluster.ts';
 
-export interface Observation extends ObservedRun {
+export interface Observation extends ObservedRun, RunRecord {
   readonly sockets: readonly PlacedSocketEvent[];
   readonly disks: readonly PlacedDiskEvent[];
-  /** An error of the user's code ends a run without verdicts. */
-  readonly outcome: RunVerdicts | CustomProtocolError;
 }
 
 /** @param keeps chooses the events to keep; by default, all */
@@ -34,7 +30,8 @@ export function observeRun(scenario: Scenario, keeps?: (event: TraceEvent) => bo
 export function watchRun(
   scenario: Scenario,
   keeps?: (event: TraceEvent) => boolean,
-  listener?: Pick<RunListeners, 'onRareEvent'> & DiskListener,
+  listener?: Pick<RunListeners, 'onRareEvent' | 'onPlayed'> & DiskListener,
+  options?: SimulationOptions,
 ): Observation {
   const events: TraceEvent[] = [];
   const sockets: PlacedSocketEvent[] = [];
@@ -47,10 +44,8 @@ export function watchRun(
     if (keeps?.(event) ?? true) events.push(event);
     disks.followsChanges ||= event.kind === 'requested' || event.kind === 'called';
   };
-  const outcome = catchError(CustomProtocolError, () =>
-    runAndJudge(scenario, onEvent, observer, listener?.onRareEvent),
-  );
-  return { scenario: toPlayed(scenario), events, sockets, disks: disks.events, outcome };
+  const run = playRun(scenario, { ...listener, onEvent, sockets: observer }, options);
+  return { ...run, events, sockets, disks: disks.events };
 }
 
 /** Whether a run is shown by its hosts and the operations of its workload, and not by requests and statements. */

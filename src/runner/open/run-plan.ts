@@ -21,7 +21,7 @@ import { NODE_LOGS, RunFolder } from './run-folder.ts';
 import { formatPathFromRun } from './saved-run.ts';
 import { hasClassicLogs, type Testcase } from './testcase.ts';
 
-export interface RunPlan {
+export interface RunPlan extends Pick<RunListeners, 'onPlayed'> {
   /** A `scenario` is judged by the checkers it expects to pass. A `classic` one is graded by its log. */
   readonly testcase: Pick<Testcase, 'file' | 'name' | 'kind' | 'loss' | 'set'>;
   readonly scenario: Scenario;
@@ -153,6 +153,7 @@ function executeAndRecord(
       ...(grader === undefined ? {} : { dbgLog: writeDebugLog }),
       ...(files?.trace === undefined && plan.onEvent === undefined ? {} : { onEvent }),
       onRareEvent,
+      onPlayed: plan.onPlayed,
       sockets: hostLogs?.observer,
     });
     return {

@@ -1,16 +1,22 @@
+import { catchError } from '../../base/lib/attempt.ts';
 import type { PointsTable } from '../../check/points-table.ts';
+import type { Played } from '../../sim/nemesis/interpreter.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import type { TraceEvent } from '../../sim/trace/event.ts';
-import type { SocketObserver } from '../../sim/trace/socket-event.ts';
+import type { RareEvent } from '../../sim/trace/event.ts';
 import type { SimulationOptions } from '../../sim/world/simulation-options.ts';
 import { RunGrader } from '../../store/course/run-grader.ts';
+import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 import { Judge, type JudgedRun } from './judge.ts';
-import { toPlayed } from './played-scenario.ts';
 import type { Coverage } from './recovery/coverage.ts';
 import type { RunListeners, SimulatedRun } from './simulate.ts';
 import { simulate } from './simulate.ts';
 
-/** All that is known about the outcome of a run. */
+/** What `sweep`, `explore` and `grade` know of a run. */
+export interface RunRecord extends Played {
+  /** An error of the user's code ends a run without verdicts. */
+  readonly outcome: RunVerdicts | CustomProtocolError;
+}
+
 export interface RunVerdicts {
   /** It has the acts that the run has chosen. */
   readonly scenario: Scenario;
@@ -42,38 +48,49 @@ export function gradeRun(
   return { points: grader?.end(), digest: `${digest}`, facts };
 }
 
-/** Simulates a scenario, runs its checkers, and grades it if applicable. Events only go to `onEvent`. */
-export function runAndJudge(
+/** Simulates a scenario once, runs its checkers, and grades it if applicable. */
+export function playRun(
   scenario: Scenario,
-  onEvent?: (event: TraceEvent) => void,
-  sockets?: SocketObserver,
-  onRareEvent?: RunListeners['onRareEvent'],
-): RunVerdicts {
+  listeners?: RunListeners,
+  options?: SimulationOptions,
+): RunRecord {
   const judge = new Judge(scenario);
   const grader = scenario.grading === undefined ? undefined : new RunGrader(scenario.grading);
   const goals = new Set(scenario.protocol?.program?.goals);
   const reachedGoals = new Set<string>();
-  const { digest, facts } = simulate(scenario, {
-    // Gets every event but the high-volume ones, such as packets and timers.
-    onRareEvent: (event) => {
-      const note = event.kind === 'noted' ? event.note : undefined;
-      if (note?.kind === 'goal-reached') reachedGoals.add(note.goal);
-      if (note?.kind === 'goal-declared') goals.add(note.goal);
-      // Faults that came after the clients had ended.
-      if (event.kind === 'act-skipped' && scenario.startup?.endsWithClients === true) goals.add(event.act);
-      judge.add(event);
-      grader?.add(event);
-      onRareEvent?.(event);
-    },
-    ...(onEvent === undefined ? {} : { onEvent }),
-    sockets,
-  });
-  return {
-    scenario: toPlayed(scenario),
-    judged: judge.end(facts),
+  const onRareEvent = (event: RareEvent): void => {
+    const note = event.kind === 'noted' ? event.note : undefined;
+    if (note?.kind === 'goal-reached') reachedGoals.add(note.goal);
+    if (note?.kind === 'goal-declared') goals.add(note.goal);
+    // Faults that came after the clients had ended.
+    if (event.kind === 'act-skipped' && scenario.startup?.endsWithClients === true) goals.add(event.act);
+    judge.add(event);
+    grader?.add(event);
+    listeners?.onRareEvent?.(event);
+  };
+  let played: Played = { scenario };
+  const onPlayed = (result: Played): void => {
+    played = result;
+    listeners?.onPlayed?.(result);
+  };
+  const run = catchError(CustomProtocolError, () =>
+    simulate(scenario, { ...listeners, onRareEvent, onPlayed }, options),
+  );
+  if (run instanceof Error) return { ...played, outcome: run };
+  const outcome = {
+    scenario: played.scenario,
+    judged: judge.end(run.facts),
     points: grader?.end(),
-    digest: `${digest}`,
+    digest: `${run.digest}`,
     tested: judge.measureCoverage(),
     unreachedGoals: [...goals].filter((goal) => !reachedGoals.has(goal)),
   };
+  return { ...played, outcome };
+}
+
+/** Like `playRun`, but throws the error that ends a run. */
+export function runAndJudge(scenario: Scenario, onEvent?: RunListeners['onEvent']): RunVerdicts {
+  const { outcome } = playRun(scenario, onEvent && { onEvent });
+  if (outcome instanceof Error) throw outcome;
+  return outcome;
 }

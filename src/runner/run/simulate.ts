@@ -1,4 +1,5 @@
 import type { ServingNode } from '../../sim/clients/serving-node.ts';
+import type { Played } from '../../sim/nemesis/interpreter.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { Digest } from '../../sim/trace/digest.ts';
 import type { RareEvent, TraceEvent } from '../../sim/trace/event.ts';
@@ -31,6 +32,8 @@ export interface RunListeners {
   readonly onEvent?: (event: TraceEvent, digest: Digest) => void;
   /** Is told what services do with their sockets. */
   readonly sockets?: SocketObserver | undefined;
+  /** Called at the end of a run with scripts, even if an error has ended it. */
+  readonly onPlayed?: ((played: Played) => void) | undefined;
 }
 
 /** Counts of the messages sent between nodes during a run. */
@@ -75,7 +78,7 @@ export function simulate(
   });
   let world: World<ServingNode>;
   try {
-    world = playSimulation(scenario, recorder, options);
+    world = playSimulation(scenario, recorder, options, listeners.onPlayed);
   } finally {
     dbgLog?.end();
     stats?.flush();

@@ -3,7 +3,7 @@ import { Clients, getLastOperationTick } from '../../sim/clients/clients.ts';
 import { aimsAtLeader, LeaderWatch } from '../../sim/clients/leader-watch.ts';
 import { RequestQueue } from '../../sim/clients/request-queue.ts';
 import type { ServingNode } from '../../sim/clients/serving-node.ts';
-import { findScripts, Interpreter } from '../../sim/nemesis/interpreter.ts';
+import { findScripts, Interpreter, type Played } from '../../sim/nemesis/interpreter.ts';
 import type { ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { findFirstFreeRequestId, isAtomicKind } from '../../sim/scenario/workload.ts';
@@ -31,13 +31,6 @@ import { FinalReads } from './recovery/final-reads.ts';
 import { runsServices } from './scenario-kind.ts';
 import { createRecorder } from './trace.ts';
 
-/** The interpreter of the first whole run of each scenario with scripts. All runs of one choose the same acts. */
-const interpreters = new WeakMap<Scenario, Interpreter>();
-
-export function findInterpreter(scenario: Scenario): Interpreter | undefined {
-  return interpreters.get(scenario);
-}
-
 /**
  * Sets up a simulation that the caller advances tick by tick. Afterward, call `endSimulation` if the run went
  * well, and then `closeSimulation` in any case. `playSimulation` does all of this for a whole run.
@@ -46,11 +39,9 @@ export function openSimulation(
   scenario: Scenario,
   recorder: Recorder,
   options: SimulationOptions = {},
-  onInterpreter?: (interpreter: Interpreter) => void,
+  interpreter = createInterpreter(scenario, options),
 ): Simulation<ServingNode> {
-  const interpreter = findScripts(scenario) && !options.isDriven ? new Interpreter(scenario) : undefined;
   interpreter?.observe(recorder);
-  if (interpreter) onInterpreter?.(interpreter);
   if (scenario.expectations.some(({ checker }) => checker === 'detector-accuracy'))
     recorder.lossMeter = new LossMeter(listSilenceTicks(scenario));
   return new Simulation<ServingNode>(
@@ -59,6 +50,10 @@ export function openSimulation(
     (world) => createHosting(scenario, world, recorder, options),
     interpreter ? { ...options, improvise: interpreter.improvise } : options,
   );
+}
+
+function createInterpreter(scenario: Scenario, options: SimulationOptions): Interpreter | undefined {
+  return findScripts(scenario) && !options.isDriven ? new Interpreter(scenario, options.masks) : undefined;
 }
 
 /** Chooses what the hosts run: the built-in store, a custom protocol, services, or external Maelstrom programs. */
@@ -108,6 +103,7 @@ export function playSimulation(
   scenario: Scenario,
   recorder: Recorder,
   options: SimulationOptions = {},
+  onPlayed?: (played: Played) => void,
 ): World<ServingNode> {
   const protocolCode = scenario.protocol?.program;
   if (scenario.protocol?.speaks === 'maelstrom' || protocolCode === undefined) {
@@ -120,11 +116,11 @@ export function playSimulation(
   }
   // A custom protocol runs under a watchdog, which opens a second simulation to locate an endless loop.
   const simulations: Simulation<ServingNode>[] = [];
-  const openRun = (runRecorder = createRecorder()) => {
-    const simulation = openSimulation(scenario, runRecorder, options, (interpreter) => {
-      if (options.stopTick === undefined && !interpreters.has(scenario))
-        interpreters.set(scenario, interpreter);
-    });
+  const interpreter = createInterpreter(scenario, options);
+  const openRun = (runRecorder?: Recorder) => {
+    const simulation = runRecorder
+      ? openSimulation(scenario, runRecorder, options, interpreter)
+      : openSimulation(scenario, createRecorder(), options);
     simulations.push(simulation);
     return simulation;
   };
@@ -134,6 +130,7 @@ export function playSimulation(
     return simulation.world;
   } finally {
     for (const simulation of simulations) closeSimulation(simulation);
+    if (interpreter) onPlayed?.(interpreter.played);
   }
 }
 

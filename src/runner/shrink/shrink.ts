@@ -1,10 +1,11 @@
 /** The entry point of shrinking: repeats all passes until none makes the scenario smaller. */
 
+import { assert } from '../../base/lib/assert.ts';
+import { findScripts } from '../../sim/nemesis/interpreter.ts';
 import { CHECKER_NAMES, type Expectation, RECOVERY_CHECKERS } from '../../sim/scenario/expectation.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { Failure } from '../explain/identity/failures.ts';
 import { parseFingerprint } from '../run/failure-identity.ts';
-import { toPlayed } from '../run/played-scenario.ts';
 import { runsServices } from '../run/scenario-kind.ts';
 import { removeActGroups, removeActsByKind, removeHostsFromFaults } from './act-groups.ts';
 import { isolateStall, removeBusyActs } from './busy.ts';
@@ -123,11 +124,11 @@ const FAULT_PASSES: typeof PASSES = [
  * @returns undefined if the scenario does not fail with `targetFingerprint`
  */
 export function shrink(
-  planned: Scenario,
+  scenario: Scenario,
   targetFingerprint: string,
   options: ShrinkOptions,
 ): ShrinkResult | undefined {
-  const scenario = toPlayed(planned);
+  assert(findScripts(scenario) === undefined, 'a scenario with scripts is shrunk only as it was played');
   const reduce: Reduce = (start, limits) => runPasses(start, targetFingerprint, limits);
   const isSlow = runsServices(scenario) && (scenario.recoveryTicks ?? 0) > 2 * MIN_SHORT_RECOVERY_TICKS;
   return isSlow && options.runs >= MIN_RUNS_FOR_SHORT_RECOVERY

@@ -1,6 +1,7 @@
 /** All generators, from mild to severe. docs/internals/faults.md has the recipe for another one. */
 
 import { rotate } from '../../base/lib/order.ts';
+import type { Step } from '../scenario/rounds/scripts.ts';
 import type { SwarmKind } from '../scenario/swarm/kinds.ts';
 import {
   BRIEF,
@@ -10,20 +11,11 @@ import {
   oneOf,
   type Plan,
   phases,
-  type Step,
   thenVaried,
   when,
 } from './generator.ts';
 import { atEachCrashPoint } from './generators/crash-points.ts';
-import {
-  cutWriteShort,
-  failInTurn,
-  isolateNewLeaders,
-  onAcknowledgement,
-  takeDown,
-} from './generators/outages.ts';
 import { anyFault, longOutage, loseReply, overlapFaults } from './generators/random.ts';
-import { fillLogs, writeAtReplicas } from './generators/requests.ts';
 import { isDestructive } from './nemesis.ts';
 
 export interface CatalogueEntry {
@@ -42,9 +34,9 @@ export interface CatalogueEntry {
 export const [NO_FAULT, BUSY, BUSY_KILL, NEW_LEADERS] = ['no-fault', 'busy', 'busy-kill', 'new-leaders'];
 
 const hit: typeof fault = (kind, whom, failovers, more) =>
-  fault(kind, whom, failovers, { play: onAcknowledgement(takeDown), ...more });
+  fault(kind, whom, failovers, { play: 'outage', ...more });
 const inTurn = (kind: SwarmKind, last: 'leader' | 'one', rest = 2): FaultGenerator =>
-  fault(kind, last, LONG, { play: onAcknowledgement(failInTurn), rest, isWide: true });
+  fault(kind, last, LONG, { play: 'in-turn', rest, isWide: true });
 const repeat = (count: number, generator: FaultGenerator): readonly FaultGenerator[] =>
   new Array(count).fill(generator);
 const hasPeers = ({ limits }: Plan): boolean => limits.servers.length > 1;
@@ -84,7 +76,7 @@ function failWrites(
   second: Partial<Step>,
 ): Pick<CatalogueEntry, 'generator' | 'mixed'> {
   const listParts = (restart: SwarmKind): readonly FaultGenerator[] => [
-    phases(hit(kind, 'all', 1), hit(restart, 'all', BRIEF, { rest: BRIEF, play: takeDown })),
+    phases(hit(kind, 'all', 1), hit(restart, 'all', BRIEF, { rest: BRIEF, play: 'sudden-outage' })),
     phases(hit(kind, 'all', 1, { rest: 2, ...second }), hit(restart, 'all', BRIEF, { rest: BRIEF })),
     phases(hit(kind, 'all-but-leader', 1, { rest: 2 }), inTurn(restart, 'leader', BRIEF)),
   ];
@@ -118,10 +110,7 @@ const cutEachHost = phases(
   hit('partition', 'leaders', LONG, { outlastsFailover: true }),
   hit('partition', 'followers', LONG, { rest: 2 }),
 );
-const newLeaders = fault('partition', 'leader', 3 * LONG, {
-  play: onAcknowledgement(isolateNewLeaders),
-  isWide: true,
-});
+const newLeaders = fault('partition', 'leader', 3 * LONG, { play: 'new-leaders', isWide: true });
 /** In a cluster, each request costs more, and meets the stalls of several hosts. */
 const busySpell =
   (clusterBursts: number): FaultGenerator =>
@@ -194,11 +183,11 @@ const USUAL: readonly CatalogueEntry[] = [
   {
     name: 'full-all',
     title: 'full disks, then restarts',
-    ...failWrites('full', { failovers: LONG, play: onAcknowledgement(cutWriteShort) }),
+    ...failWrites('full', { failovers: LONG, play: 'short-write' }),
     needs: ['files'],
     after: 'restart',
   },
-  forEachHost('lost', 'a disk is lost', fault('lost', 'each', BRIEF, { rest: 2, requests: fillLogs }), [
+  forEachHost('lost', 'a disk is lost', fault('lost', 'each', BRIEF, { rest: 2, requests: 'fill-logs' }), [
     'peers',
     'files',
   ]),
@@ -232,7 +221,7 @@ const LAST: readonly CatalogueEntry[] = [
     // Between two deaths, the store has half of its time for recovery.
     generator: (plan) =>
       rotate(findReplicas(plan).replicas, plan.attempt).map((target) => ({
-        ...{ kind: 'crash', target, form: 'forever', loses: 'some', requests: writeAtReplicas },
+        ...{ kind: 'crash', target, form: 'forever', loses: 'some', requests: 'write-at-replicas' },
         failovers: plan.recoveryTicks / 2 / plan.limits.failoverTicks,
       })),
     needs: ['replicas'],

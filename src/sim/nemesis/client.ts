@@ -9,13 +9,11 @@ import { NEVER } from '../../base/lib/ratio.ts';
 import { type Key, key as toKey } from '../../base/model/ids.ts';
 import { type Operation, writtenValue } from '../../base/model/operation.ts';
 import { createFirstWrite, drawValue } from '../clients/draw-operation.ts';
+import type { Scripts } from '../scenario/rounds/scripts.ts';
 import { listTargetHosts } from '../scenario/scenario.ts';
 import { FIRST_PROBE_ID, isAtomicKind, isDeletedKey, type WorkloadPlan } from '../scenario/workload.ts';
 import type { ActLog } from './act-log.ts';
 import type { Context, Ticks } from './context.ts';
-
-/** Who sends the requests: additional clients, idle clients of the load, or nobody. */
-export type Senders = 'extra' | 'idle' | 'none';
 
 /** A read asks for one of so many keys that were written last. A host may lag, or may have lost old data. */
 const KEY_COUNTS = [1, 1, 3, Infinity, Infinity];
@@ -36,12 +34,12 @@ export class ExtraClient {
   readonly mayOverwrite: boolean;
   readonly #context: Context;
   readonly #log: ActLog;
-  readonly #senders: Senders;
+  readonly #senders: Scripts['senders'];
   readonly #plan: WorkloadPlan;
   readonly #stream: RandomStream;
   readonly #dice: Dice;
 
-  constructor(context: Context, log: ActLog, senders: Senders) {
+  constructor(context: Context, log: ActLog, senders: Scripts['senders']) {
     const { seed, workload } = context.scenario;
     [this.#context, this.#log, this.#plan] = [context, log, must(workload, 'a workload')];
     const { singleWriter, once = NEVER } = this.#plan;

@@ -8,8 +8,8 @@ import { isDeletedKey } from '../scenario/workload.ts';
 import { findServer, type RareEvent } from '../trace/event.ts';
 import { readFaultChange } from '../trace/fault-periods.ts';
 import { hostNumber } from '../world/node-ids.ts';
-import type { LeaderFinder } from '../world/simulation-options.ts';
-import { type Moment, MomentWatch, type SecretMasks } from './moments.ts';
+import type { LeaderFinder, SecretMasks } from '../world/simulation-options.ts';
+import { type Moment, MomentWatch } from './moments.ts';
 
 /** A script yields once in each tick. */
 export type Ticks<Result = void> = Generator<void, Result, void>;

@@ -1,23 +1,8 @@
 /** Lists the crash points that the hosts pass, and what has been tried at each. */
 
+import type { CrashForm, CrashPoint } from '../scenario/rounds/scripts.ts';
 import type { Context } from './context.ts';
 import type { Nemesis } from './nemesis.ts';
-
-/** A kill, or a power failure that loses all or some of the unsynced data. */
-export type CrashForm = 'kill' | 'all' | 'some';
-
-export interface CrashPoint {
-  readonly name: string;
-  /** How often one host has passed it in one run, at most. */
-  passes: number;
-  /** Whether only hosts that were recovering from a fault have passed it. */
-  isOfRecovery: boolean;
-  /** The point of the crash whose recovery has first passed it. */
-  readonly trigger?: string | undefined;
-  tried: readonly CrashForm[];
-  /** Whether all hosts that pass it have once been stopped there together. */
-  hasStoppedAll: boolean;
-}
 
 /** A row begins no further run once it has tried so many points. */
 export const MAX_CRASH_POINTS = 40;

@@ -3,11 +3,12 @@
 import { rotate } from '../../base/lib/order.ts';
 import type { Baseline } from '../scenario/baseline.ts';
 import type { RoundLimits } from '../scenario/rounds/limits.ts';
+import type { CrashPoint, Step, Target } from '../scenario/rounds/scripts.ts';
 import type { SwarmRandom } from '../scenario/swarm/swarm-random.ts';
 import type { ExtraClient } from './client.ts';
-import type { Context, Ticks } from './context.ts';
-import type { CrashPoint, CrashPointWatch } from './crash-point-watch.ts';
-import type { Nemesis, Target, TargetedFault } from './nemesis.ts';
+import type { Context } from './context.ts';
+import type { CrashPointWatch } from './crash-point-watch.ts';
+import type { Nemesis } from './nemesis.ts';
 
 /** A fault with this length, in failover times, ends before the others notice it, or after they have taken over. */
 export const [BRIEF, LONG] = [0.2, 3];
@@ -18,33 +19,6 @@ export interface Stage {
   readonly nemesis: Nemesis;
   readonly client: ExtraClient;
   readonly crashPoints: CrashPointWatch;
-}
-
-export interface Step extends TargetedFault {
-  /** Its length in failover times. By default, the seed draws it. */
-  readonly failovers?: number | undefined;
-  readonly minTicks?: number;
-  /** Whether it lasts 30 s in a store whose baseline has shown no failover. */
-  readonly outlastsFailover?: boolean;
-  /** Set for a step of a row that mixed rounds have drawn. */
-  readonly isMixed?: boolean;
-  /** The failover times before it, or several to draw from. By default, the cluster gets time to recover. */
-  readonly rest?: number | readonly number[];
-  /** Its rest then counts from the beginning of the previous step, and not from its end. */
-  readonly overlaps?: true;
-  /** Makes the machine busy, with so many bursts: during a step of the kind `busy`, or before any other. */
-  readonly bursts?: number;
-  /** The load of the whole run is then light. */
-  readonly isSlow?: true;
-  /** Injects the fault during the run, and must have ended it by `round.until`. It begins when the previous script has ended. */
-  readonly play?: (stage: Stage, round: Round) => Ticks;
-  /** Sends requests around a fault that has no such script. */
-  readonly requests?: (stage: Stage, round: Round) => Ticks;
-}
-
-export interface Round extends Step {
-  readonly at: number;
-  readonly until: number;
 }
 
 /** What a generator knows before the run. */

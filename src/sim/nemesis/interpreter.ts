@@ -2,30 +2,42 @@
 
 import { must } from '../../base/lib/assert.ts';
 import type { Act } from '../scenario/act.ts';
+import type { CrashPoint, Scripts } from '../scenario/rounds/scripts.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import type { Recorder } from '../trace/recorder.ts';
-import type { LeaderFinder } from '../world/simulation-options.ts';
+import type { LeaderFinder, SecretMasks } from '../world/simulation-options.ts';
 import { ActLog } from './act-log.ts';
-import { ExtraClient, type Senders } from './client.ts';
+import { ExtraClient } from './client.ts';
 import { Context, type Ticks } from './context.ts';
-import { type CrashPoint, CrashPointWatch } from './crash-point-watch.ts';
-import type { Round, Stage } from './generator.ts';
-import type { SecretMasks } from './moments.ts';
-import { Nemesis } from './nemesis.ts';
+import { CrashPointWatch } from './crash-point-watch.ts';
+import type { Stage } from './generator.ts';
+import type { Moment } from './moments.ts';
+import { Nemesis, type Outage } from './nemesis.ts';
+import { startScripts } from './start-scripts.ts';
 
-/** The value of `RoundLimits.scripts`. */
-export interface Scripts {
-  /** They run side by side, in this order within a tick. */
-  readonly start: (stage: Stage) => readonly Ticks[];
-  readonly senders: Senders;
-  readonly rounds?: readonly Round[];
-  readonly crashPoints?: readonly CrashPoint[] | undefined;
-  readonly masks?: SecretMasks;
+/** What a run has played. Without scripts, only `scenario` is set. */
+export interface Played {
+  /** It lists all acts, and repeats the run without any script. */
+  readonly scenario: Scenario;
+  readonly outages?: readonly Outage[];
+  /** The kinds of moments at which a fault could have been aimed. */
+  readonly moments?: readonly Moment[];
+  readonly hits?: Hits;
+}
+
+export interface Hits {
+  /** The hosts on which a fault has taken effect. */
+  readonly hitHosts?: readonly number[] | undefined;
+  /** How often another host has acknowledged a write while the leader was cut off. Absent if the workload shows no write. */
+  readonly takeovers?: number | undefined;
+  /** Only for a run that has tried crash points. */
+  readonly crashPoints?: readonly CrashPoint[];
+  readonly mappedFiles?: readonly string[];
 }
 
 /** A store that its baseline could not start gets no faults. */
 export function findScripts({ roundLimits, baseline }: Scenario): Scripts | undefined {
-  return baseline?.obstacle === undefined ? (roundLimits?.scripts as Scripts | undefined) : undefined;
+  return baseline?.obstacle === undefined ? roundLimits?.scripts : undefined;
 }
 
 export function withScripts(scenario: Scenario, scripts: Scripts | undefined): Scenario {
@@ -41,22 +53,29 @@ export class Interpreter implements Stage {
   readonly #running: readonly Ticks[];
   readonly #healTick: number;
 
-  constructor(scenario: Scenario) {
-    const { start, senders, masks, crashPoints } = must(findScripts(scenario), 'scripts');
+  constructor(scenario: Scenario, masks?: SecretMasks) {
+    const scripts = must(findScripts(scenario), 'scripts');
     this.#log = new ActLog(scenario.acts);
     this.#healTick = must(scenario.heal, 'a heal').at;
-    this.context = new Context(scenario, masks);
+    this.context = new Context(scenario, scripts.aimed && masks);
     this.nemesis = new Nemesis(this.context, this.#log);
-    this.client = new ExtraClient(this.context, this.#log, senders);
-    this.crashPoints = new CrashPointWatch(this.context, this.nemesis, crashPoints);
-    this.#running = start(this);
+    this.client = new ExtraClient(this.context, this.#log, scripts.senders);
+    this.crashPoints = new CrashPointWatch(this.context, this.nemesis, scripts.row?.crashPoints);
+    this.#running = startScripts(this, scripts);
   }
 
-  /** The scenario that repeats the run so far, without any script. */
-  get played(): Scenario {
-    const { scenario } = this.context;
+  get played(): Played {
+    const { scenario, aimedMoments, hitHosts, lastWrite, takeoverCount } = this.context;
     const acts = [...scenario.acts, ...this.#log.acts.filter((act) => !this.#log.idle.has(act))];
-    return withScripts({ ...scenario, acts: acts.sort((a, b) => a.at - b.at) }, undefined);
+    const { points, mappedFiles } = this.crashPoints;
+    const triesPoints = findScripts(scenario)?.rounds.some(({ play }) => play === 'crash-points');
+    const tried = triesPoints && { crashPoints: [...points.values()], mappedFiles: [...mappedFiles] };
+    return {
+      scenario: withScripts({ ...scenario, acts: acts.sort((a, b) => a.at - b.at) }, undefined),
+      outages: this.nemesis.outages,
+      moments: [...aimedMoments.values()],
+      hits: { hitHosts: [...hitHosts], takeovers: lastWrite && takeoverCount, ...tried },
+    };
   }
 
   /** The set-up may come from a snapshot, so nothing may depend on its events. */

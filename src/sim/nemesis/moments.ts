@@ -12,6 +12,7 @@ import { findServer } from '../trace/event.ts';
 import type { SocketEvent } from '../trace/socket-event.ts';
 import { cut, isText } from '../traffic/values.ts';
 import { hostNumber } from '../world/node-ids.ts';
+import type { SecretMasks } from '../world/simulation-options.ts';
 
 /** Something that a server has just done. */
 export interface Moment {
@@ -20,12 +21,6 @@ export interface Moment {
   readonly label: string;
   /** The label together with that of the host's previous moment, which tells apart two paths to one sync. */
   readonly situation: string;
-}
-
-/** Only labels that are printed or saved need these. */
-export interface SecretMasks {
-  maskText(text: string): string;
-  maskStart(text: string, length: number): string;
 }
 
 export const ACKNOWLEDGEMENT = 'acknowledges a write';

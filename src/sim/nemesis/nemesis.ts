@@ -5,22 +5,14 @@ import { majorityOf } from '../../base/lib/numbers.ts';
 import { rotate } from '../../base/lib/order.ts';
 import type { Act } from '../scenario/act.ts';
 import { expandEntry } from '../scenario/faults/entry-types.ts';
-import { drawEntries, type Fault, numberEntries, type PlacedFault } from '../scenario/rounds/forms.ts';
+import { drawEntries, numberEntries, type PlacedFault } from '../scenario/rounds/forms.ts';
 import { type HostGroup, RECOVERY_FAILOVERS, type RoundLimits } from '../scenario/rounds/limits.ts';
+import type { Fault, Step, Target } from '../scenario/rounds/scripts.ts';
 import type { DrawnEntry } from '../scenario/swarm/fault-generator.ts';
 import { SwarmRandom } from '../scenario/swarm/swarm-random.ts';
 import type { ActLog } from './act-log.ts';
 import type { Context } from './context.ts';
 import type { Moment } from './moments.ts';
-
-/** A number names one host. During a run, `one` is the host whose last fault is longest ago. */
-export type Target = 'one' | 'minority' | 'majority' | 'all-but-leader' | 'all' | 'leader' | number;
-
-export interface TargetedFault extends Fault {
-  readonly target: Target;
-  /** Set if it harms more hosts than its target, so that no majority may stay healthy. */
-  readonly isWide?: true;
-}
 
 /** A fault that a script has begun. `since` counts the writes that had been sent before it. */
 export interface Outage extends Fault, Readonly<Record<'at' | 'since', number>> {
@@ -48,12 +40,12 @@ export function isDestructive(fault: Fault | undefined): boolean {
   return DESTRUCTIVE_KINDS.includes(fault?.kind ?? '');
 }
 
-export function takesMajority({ target, isWide }: TargetedFault): boolean {
+export function takesMajority({ target, isWide }: Step): boolean {
   return isWide ?? (target === 'all' || target === 'majority' || target === 'all-but-leader');
 }
 
 /** Whether the scenario promises to survive this. A cluster rests around a lost disk, and its hosts come back. */
-export function allows({ kinds, keepsMajority, busy }: RoundLimits, fault: TargetedFault): boolean {
+export function allows({ kinds, keepsMajority, busy }: RoundLimits, fault: Step): boolean {
   const { kind, form } = fault;
   if (kind === 'distance' || kind === 'busy') return kind === 'distance' || busy !== undefined;
   return (

@@ -21,8 +21,15 @@ export interface SimulationOptions {
   readonly isDriven?: true;
   /** For a run whose trace and digest nobody reads. Its course is the same. */
   readonly omitsPacketText?: boolean;
+  readonly masks?: SecretMasks;
 }
 
 export interface LeaderFinder {
   findLeader(deposed?: number): number | undefined;
+}
+
+/** For the labels of the rare moments at which faults are aimed, since those are printed and saved. */
+export interface SecretMasks {
+  maskText(text: string): string;
+  maskStart(text: string, length: number): string;
 }

@@ -5,7 +5,6 @@ import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
 import { formatScenario } from '../../../src/runner/open/parse/format-scenario.ts';
 import { runAndJudge } from '../../../src/runner/run/judge-run.ts';
 import { isTried } from '../../../src/sim/nemesis/crash-point-watch.ts';
-import { playCrashPoints } from '../../../src/sim/nemesis/generators/crash-points.ts';
 import { findScripts } from '../../../src/sim/nemesis/interpreter.ts';
 import { CORPUS_FOLDER } from '../../corpus/stores.ts';
 import { runFirstOfRow } from '../../runner/search/grade/run-row.ts';
@@ -56,7 +55,7 @@ test('a seed draws crash points with no more clients than stated, and the file o
   const { build, measureHere } = loadCluster(t, formatSingle('clients: 2'), RENAMING);
   await runInMacrotask(() => measureHere());
   const planned = Array.from({ length: 20 }, (_, seed) => build(seed)).find(
-    (one) => findScripts(one)?.rounds[0].play === playCrashPoints,
+    (one) => findScripts(one)?.rounds[0].play === 'crash-points',
   );
   let [openCount, maxOpen] = [0, 0];
   const count = ({ kind }) => {

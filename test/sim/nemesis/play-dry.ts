@@ -5,5 +5,5 @@ export function playDry(scenario) {
   if (findScripts(scenario) === undefined) return scenario;
   const interpreter = new Interpreter(scenario);
   for (let tick = 0; tick < scenario.heal.at; tick += 1) interpreter.improvise(tick);
-  return interpreter.played;
+  return interpreter.played.scenario;
 }

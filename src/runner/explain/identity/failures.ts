@@ -1,13 +1,14 @@
 /** Lists the failures of a run, each with its identity. */
 
-import type { InvariantError } from '../../../base/lib/assert.ts';
+import { type InvariantError, must } from '../../../base/lib/assert.ts';
+import type { Played } from '../../../sim/nemesis/interpreter.ts';
 import { listTargetHosts, type Scenario } from '../../../sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../../sim/trace/event.ts';
 import { readFaultChange } from '../../../sim/trace/fault-periods.ts';
 import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
 import { describeProcess, type FailureIdentity, formatFingerprint } from '../../run/failure-identity.ts';
 import type { JudgedRow } from '../../run/judge.ts';
-import { type RunVerdicts, runAndJudge } from '../../run/judge-run.ts';
+import { playRun, type RunVerdicts } from '../../run/judge-run.ts';
 import { runUntilFailure } from '../../run/run-until-failure.ts';
 import { watchRun } from '../observe-run.ts';
 import type { WatchedRun } from '../trail/sighting.ts';
@@ -32,43 +33,47 @@ export interface Failure {
  * @param checker omits the violations of other checkers
  */
 export function findFailures(scenario: Scenario, checker?: string): readonly Failure[] {
-  let failures: readonly Failure[] = [];
+  return identifyRun(scenario, checker).failures;
+}
+
+/** Like `findFailures`, together with what was played. */
+export function identifyRun(scenario: Scenario, checker?: string): Played & { failures: readonly Failure[] } {
+  const run = { scenario, failures: [] as readonly Failure[] };
   const error = runUntilFailure(() => {
-    const { judged, watched, digest } = runToIdentify(scenario, [checker]);
-    failures = judged.rows
+    const { judged, watched, digest } = runToIdentify(scenario, [checker], (all) => Object.assign(run, all));
+    run.failures = judged.rows
       .filter((row) => row.verdict === 'broken' && row.checker === (checker ?? row.checker))
-      .map((row) => ({ ...identifyRow(scenario, row, watched), digest }));
+      .map((row) => ({ ...identifyRow(scenario, row, watched ?? replayLoss(scenario, row)), digest }));
   });
-  return error === undefined ? failures : [identifyError(scenario, error)];
+  return error === undefined ? run : { ...run, failures: [identifyError(scenario, error)] };
 }
 
 /** Runs and judges a scenario. If one of the checkers that are likely to fail needs a trail, this run already records it. */
 export function runToIdentify(
   scenario: Scenario,
   likelyCheckers: readonly (string | undefined)[],
-): RunVerdicts & { readonly watched?: WatchedRun } {
-  if (!likelyCheckers.some((checker) => needsTrail(scenario, checker))) return runAndJudge(scenario);
-  const watched = watchRun(scenario, isOfTrail);
-  if (watched.outcome instanceof Error) throw watched.outcome;
-  return { ...watched.outcome, watched };
+  onPlayed?: (played: Played) => void,
+): RunVerdicts & { readonly watched: WatchedRun | undefined } {
+  const isWatched = likelyCheckers.some((checker) => needsTrail(scenario, checker));
+  const watched = isWatched ? watchRun(scenario, isOfTrail, { onPlayed }) : undefined;
+  const { outcome } = watched ?? playRun(scenario, { onPlayed });
+  if (outcome instanceof Error) throw outcome;
+  return { ...outcome, watched };
 }
 
-/** @param watched the run of the row. Without it, a lost write costs a second run, which follows its value. */
-export function identifyRow(scenario: Scenario, row: JudgedRow, watched?: WatchedRun): Failure {
+/** Simulates the scenario again if the row has a lost write, since `identifyRow` must follow its value. */
+export function replayLoss(scenario: Scenario, { checker, witness }: JudgedRow): WatchedRun | undefined {
+  return witness && needsTrail(scenario, checker) ? watchRun(scenario, isOfTrail) : undefined;
+}
+
+export function identifyRow(scenario: Scenario, row: JudgedRow, watched: WatchedRun | undefined): Failure {
   const { checker, verdict, witness } = row;
   const kind = witness?.kind ?? verdict;
-  if (witness === undefined || !needsTrail(scenario, checker))
-    return createFailure(
-      {
-        checker,
-        kind,
-        ...describeProcess(scenario, witness?.node),
-        cause: witness?.cause,
-        previousCause: witness?.previousCause,
-      },
-      row,
-    );
-  const [cause, releasedCause] = findKindOfLoss(watched ?? watchRun(scenario, isOfTrail), witness);
+  if (witness === undefined || !needsTrail(scenario, checker)) {
+    const { node, cause, previousCause } = witness ?? {};
+    return createFailure({ checker, kind, ...describeProcess(scenario, node), cause, previousCause }, row);
+  }
+  const [cause, releasedCause] = findKindOfLoss(must(watched, 'the run of a lost write'), witness);
   const { service } = describeProcess(scenario, listTargetHosts(scenario)[0]);
   return createFailure({ checker, kind, service, cause: [cause], releasedCause }, row);
 }

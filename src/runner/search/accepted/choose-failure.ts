@@ -1,6 +1,6 @@
 /** One run can fail a checker for several causes, as when servers die of different errors. A suffix of the checker's name chooses one. */
 
-import { identifyRow } from '../../explain/identity/failures.ts';
+import { identifyRow, replayLoss } from '../../explain/identity/failures.ts';
 import type { FailureIdentity } from '../../run/failure-identity.ts';
 import type { JudgedRow } from '../../run/judge.ts';
 import type { RunVerdicts } from '../../run/judge-run.ts';
@@ -30,6 +30,7 @@ export function listChosenRows({ scenario, judged }: Run, choice: string): reado
   return judged.rows.filter(
     (row) =>
       row.checker === choice ||
-      (row.checker === toChecker(choice) && formatChoice(identifyRow(scenario, row).identity) === choice),
+      (row.checker === toChecker(choice) &&
+        formatChoice(identifyRow(scenario, row, replayLoss(scenario, row)).identity) === choice),
   );
 }

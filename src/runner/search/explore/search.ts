@@ -150,7 +150,7 @@ export class Search {
     const { ignores, accepted, onFinding } = this.options;
     const { features, doubts, unreached } = result;
     const failures = result.failures.filter((failure) => isCalm(trial) || ignores?.(failure) !== true);
-    if (result.caveats) this.#caveats = mergeCaveats(this.#caveats, result.caveats);
+    if (result.tally?.caveats) this.#caveats = mergeCaveats(this.#caveats, result.tally.caveats);
     const knownCount = this.#features.size + this.findings.size;
     for (const feature of features) this.#features.add(feature);
     for (const doubt of doubts) if (this.doubts.size < MAX_DOUBTS) this.doubts.add(doubt);

@@ -1,7 +1,7 @@
 /** One run of an exploration, reduced to what the search needs. */
 
 import { maskVaryingWords } from '../../../base/lib/varying-words.ts';
-import type { Caveat } from '../../../base/model/caveat.ts';
+import { maskStart, maskText } from '../../../base/os/secrets.ts';
 import type { Moment } from '../../../sim/nemesis/moments.ts';
 import type { Act } from '../../../sim/scenario/act.ts';
 import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY } from '../../../sim/scenario/expand/expansion.ts';
@@ -16,19 +16,18 @@ import { nameServiceHosts } from '../../../sim/scenario/services.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
 import type { AnyNote } from '../../../sim/trace/kinds.ts';
 import { formatLogLine } from '../../../sim/trace/process-note.ts';
-import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
+import type { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
 import { summarizeError } from '../../../systems/sandbox/error-context.ts';
-import { identifyError, identifyRow } from '../../explain/identity/failures.ts';
+import { identifyError, identifyRow, replayLoss } from '../../explain/identity/failures.ts';
 import { toFileAndLine } from '../../run/error-source.ts';
-import { withoutIdleRows } from '../../run/idle-rows.ts';
-import { Judge, type JudgedRow } from '../../run/judge.ts';
-import { type Coverage, listIdleActions } from '../../run/recovery/coverage.ts';
-import { simulate } from '../../run/simulate.ts';
+import type { JudgedRow } from '../../run/judge.ts';
+import { playRun } from '../../run/judge-run.ts';
+import { listIdleActions } from '../../run/recovery/coverage.ts';
+import { type Tally, tallyRun } from '../../run/tally.ts';
 import { formatKey, listPreviousKeys, type ReleasedKeys } from '../accepted/failure-key.ts';
 import { formatReleasedExploreKey } from '../accepted/released-keys.ts';
 import type { Terrain } from './fault-menu.ts';
-import type { RoundsPlan } from './rounds/plan.ts';
-import { withRoundsPlan } from './rounds/plan.ts';
+import { type RoundsPlan, toSchedule, withRoundsPlan } from './rounds/plan.ts';
 import { listTargets, listTimeouts, type Target } from './targets.ts';
 
 export interface Trial {
@@ -54,8 +53,6 @@ export interface TrialResult {
   readonly failures: readonly TrialFailure[];
   /** Why the search cannot pass. */
   readonly doubts: readonly string[];
-  /** With rounds: the same reasons, by checker. */
-  readonly undecided?: Readonly<Record<string, string>>;
   /** Why a fault of the trial has not happened: nobody read its message, or the run never came to it. */
   readonly miss: 'unread' | 'unreached' | undefined;
   /** The checkers that had nothing to check, and the `sometimes` assertions that were not reached. */
@@ -68,9 +65,8 @@ export interface TrialResult {
   readonly terrain: Terrain;
   /** If the run has chosen its faults itself: the trial that repeats it, and its kinds of rare moments. */
   readonly played?: Trial;
-  readonly moments?: readonly Moment[];
-  readonly tested?: Coverage | undefined;
-  readonly caveats?: readonly Caveat[] | undefined;
+  readonly moments?: readonly Moment[] | undefined;
+  readonly tally?: Tally;
 }
 
 /** How many points after a fault count as the recovery from it. */
@@ -111,26 +107,31 @@ export function createSurvey(): Survey {
   return { points: [], delaysByHost: new Map(), hits: new Map() };
 }
 
-export function runTrial(base: Scenario, planned: Trial): TrialResult {
-  const survey = createSurvey();
-  const trial = toOptional(planned);
-  const scenario = withTrial(base, trial);
-  const events: RareEvent[] = [];
-  try {
-    simulate(scenario, { onRareEvent: (event) => void events.push(event) }, { survey });
-  } catch (error) {
-    if (!(error instanceof CustomProtocolError)) throw error;
-    return { ...summarize(scenario, trial, survey, events, []), failures: [describeError(error, scenario)] };
-  }
-  const judge = new Judge(scenario);
-  for (const event of events) judge.add(event);
-  const { rows, caveats } = judge.end();
-  const result = summarize(scenario, trial, survey, events, rows);
-  return {
-    ...result,
-    caveats,
-    unreached: [...result.unreached, ...listIdleActions(judge.measureCoverage())],
-  };
+export function runTrial(base: Scenario, planned: Trial): TrialResult & { readonly tally: Tally } {
+  const [survey, trial, events] = [createSurvey(), toOptional(planned), [] as RareEvent[]];
+  const { scenario, outcome, outages, moments } = playRun(
+    withTrial(base, trial),
+    { onRareEvent: (event) => void events.push(event) },
+    trial.rounds ? { omitsPacketText: true, masks: { maskText, maskStart } } : { survey },
+  );
+  const tally = excuseLoad(tallyRun(outcome), trial);
+  const rows = outcome instanceof Error ? [] : outcome.judged.rows;
+  const summary = summarize(scenario, trial, survey, events, rows);
+  const failures = outcome instanceof Error ? [describeError(outcome, scenario)] : summary.failures;
+  const unreached = [...tally.idle, ...summary.unreached, ...listIdleActions(tally.tested)];
+  const result = { ...summary, failures, unreached, tally };
+  if (trial.rounds === undefined) return result;
+  const causes = outages?.map(({ cause }) => cause ?? null) ?? [];
+  const rounds = { ...trial.rounds, schedule: toSchedule(scenario), choice: undefined, causes };
+  const doubts = Object.entries(tally.reasons).map(([checker, reason]) => `${checker}: ${reason}`);
+  return { ...result, played: { ...trial, rounds }, moments, features: [], doubts };
+}
+
+/** Dense faults may leave the load without a success. That is no doubt if the cluster serves again afterwards. */
+function excuseLoad(tally: Tally, { rounds }: Trial): Tally {
+  const { workload: _, ...reasons } = tally.reasons;
+  const isDense = rounds?.kind === 'aimed' || rounds?.kind === 'repeated';
+  return isDense && tally.passed.includes('recovery') ? { ...tally, reasons } : tally;
 }
 
 /** @param trial the very one that `withTrial` has put into the scenario */
@@ -150,7 +151,6 @@ export function summarize(
     ...(scenario.protocol?.program?.goals ?? []),
     ...notes.flatMap((note) => (note.kind === 'goal-declared' ? [note.goal] : [])),
   ];
-  const idleCheckers = withoutIdleRows(rows).flatMap(({ checker, vacuous }) => (vacuous ? [checker] : []));
   const lines = new Set(
     notes.flatMap((note) => (note.kind === 'goal-reached' ? [] : (formatLogLine(note) ?? []))),
   );
@@ -162,7 +162,7 @@ export function summarize(
       ...(trial.faults.length === 0 ? listUnconnected(scenario, survey, events) : []),
     ],
     miss: findMiss(trial, survey),
-    unreached: [...idleCheckers, ...goals.filter((goal) => !reachedGoals.has(goal))],
+    unreached: goals.filter((goal) => !reachedGoals.has(goal)),
     targets,
     recovery: listTargets(scenario, points, lastHit, lastHit + RECOVERY_POINTS).filter(
       ({ isRepeat }) => !isRepeat,
@@ -238,7 +238,7 @@ function describeViolation(row: JudgedRow, scenario: Scenario): TrialFailure | u
   if (witness === undefined) return undefined;
   const [event] = witness.events;
   const place = event?.kind === 'noted' && event.note.kind === 'claim-failed' ? event.note.place : undefined;
-  const { identity } = identifyRow(scenario, row);
+  const { identity } = identifyRow(scenario, row, replayLoss(scenario, row));
   return {
     key: formatKey(identity),
     releasedKeys: [formatReleasedExploreKey(row), ...listPreviousKeys(identity)],

@@ -7,19 +7,16 @@ import { Budget } from '../../../base/os/budget.ts';
 import { runInOrder } from '../../../base/os/run-in-order.ts';
 import type { RoundChoice } from '../../../sim/nemesis/plan/expand.ts';
 import type { Expectation } from '../../../sim/scenario/expectation.ts';
-import { RECOVERY_CHECKERS } from '../../../sim/scenario/expectation.ts';
 import { NO_FAILOVER } from '../../../sim/scenario/rounds/failover.ts';
 import type { RoundLimits } from '../../../sim/scenario/rounds/limits.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { adviseDeletes, omitsDeletes } from '../../../sim/scenario/scenario.ts';
-import { isChecked } from '../../run/recovery/judge-recovery.ts';
 import type { AcceptedKeys } from '../accepted/accepted-keys.ts';
 import { exploreRounds, NO_MOMENT } from '../explore/rounds/explore-rounds.ts';
 import type { Trial, TrialResult } from '../explore/trial.ts';
-import { getReadChecker, listModels } from './checks.ts';
 import { chooseSituations, sortByLikelyFailure } from './choose-rows.ts';
 import type { DiagnosisOptions } from './diagnose.ts';
-import type { RunGrade } from './graded-run.ts';
+import type { AimedResult, RunGrade } from './graded-run.ts';
 import type { FailureMark, SavedFailure } from './row.ts';
 import { Row } from './row.ts';
 import { withoutSecondPoint } from './run-failure.ts';
@@ -48,7 +45,7 @@ export interface RowResult {
 /** Does one task at a time. */
 export interface Grader {
   runRow(task: RowTask): Promise<RowResult>;
-  runTrial(trial: Trial, choice: RoundChoice, expectations: readonly Expectation[]): Promise<TrialResult>;
+  runTrial(trial: Trial, choice: RoundChoice, expectations: readonly Expectation[]): Promise<AimedResult>;
 }
 
 export interface GradingOptions {
@@ -277,11 +274,9 @@ export class StoreGrading {
         trial: result.played ?? trial,
         known: listMarks(row),
       };
-      const { failures = [], grade = this.#gradeTrial(result, expectations) } = isNew
-        ? await grader.runRow(task)
-        : {};
+      const { failures = [], grade = result.tally } = isNew ? await grader.runRow(task) : {};
       row ??= this.#addRow(situation);
-      const isRepeated = result.failures.every(({ checker }) => grade.failed?.includes(checker));
+      const isRepeated = result.failures.every(({ checker }) => grade.failed.includes(checker));
       this.#addResult(row, {
         failures,
         grade: isRepeated ? grade : { ...grade, reasons: { tracer: `a failure did not repeat: ${keys}` } },
@@ -301,30 +296,6 @@ export class StoreGrading {
     );
     if (row === undefined && !fillsTable && budget.isSpent) this.remarks.push(NO_TIME);
     if (rounds?.aimedRuns && points.planned === 0) this.remarks.push(NO_MOMENT);
-  }
-
-  #gradeTrial(
-    { failures, undecided = {}, unreached, tested, caveats }: TrialResult,
-    expectations: readonly Expectation[],
-  ): RunGrade {
-    const models = listModels(this.scenario);
-    const reads = expectations.find(({ checker }) => checker === getReadChecker(this.scenario));
-    const checkers = [
-      ...RECOVERY_CHECKERS.filter((checker) => isChecked({ ...this.scenario, expectations }, checker)),
-      ...(reads ? [reads.checker] : []),
-    ];
-    const failed = failures.map(({ checker }) => checker);
-    const open = [...failed, ...Object.keys(undecided), ...unreached];
-    return {
-      passed: checkers.filter((checker) => !open.includes(checker)),
-      idle: checkers.filter((checker) => unreached.includes(checker)),
-      reasons: undecided,
-      failed,
-      unreached,
-      models: reads?.wanted === models[0] ? models : models.filter((model) => model === reads?.wanted),
-      tested,
-      caveats,
-    };
   }
 
   /** Gives each of these rows one more run, if it is still wanted when its turn comes. */

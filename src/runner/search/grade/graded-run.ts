@@ -1,12 +1,10 @@
 /** One run for a row of the table. It is recorded, so that a failure needs no second run for its story. */
 
-import type { Caveat } from '../../../base/model/caveat.ts';
-import { maskText } from '../../../base/os/secrets.ts';
+import { maskStart, maskText } from '../../../base/os/secrets.ts';
 import { TraceIndex } from '../../../check/trace/trace-index.ts';
+import { NO_FAULT } from '../../../sim/nemesis/catalogue.ts';
 import { allowsProbes } from '../../../sim/nemesis/client.ts';
-import type { CrashPoint } from '../../../sim/nemesis/crash-point-watch.ts';
-import { playCrashPoints } from '../../../sim/nemesis/generators/crash-points.ts';
-import { findScripts } from '../../../sim/nemesis/interpreter.ts';
+import type { Hits } from '../../../sim/nemesis/interpreter.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { extendLoad } from '../../../sim/scenario/workload.ts';
 import type { Refusal } from '../../../sim/trace/disk-event.ts';
@@ -16,11 +14,10 @@ import { watchRun } from '../../explain/observe-run.ts';
 import { withoutIdleRows } from '../../run/idle-rows.ts';
 import type { JudgedRow } from '../../run/judge.ts';
 import { judge } from '../../run/judge.ts';
-import type { Coverage } from '../../run/recovery/coverage.ts';
 import { readRecovery } from '../../run/recovery/judge-recovery.ts';
-import { findInterpreter } from '../../run/simulation.ts';
-import { describeError } from '../explore/trial.ts';
-import { findPromise, getReadChecker, listChecks, listModels } from './checks.ts';
+import { type Tally, tallyRun } from '../../run/tally.ts';
+import { describeError, runTrial, type Trial, type TrialResult } from '../explore/trial.ts';
+import { findColumn, findPromise, getReadChecker, listChecks, listModels } from './checks.ts';
 import { countRefusals } from './count-refusals.ts';
 import { findHostRoles, type HostRoles } from './host-roles.ts';
 import type { Service } from './measure-service.ts';
@@ -28,56 +25,37 @@ import { measureService } from './measure-service.ts';
 import { describeFailure, type RecordedFailure, withoutConsequences } from './run-failure.ts';
 
 /** What a run adds to its row. */
-export interface RunGrade {
-  /** The checkers that have passed, those that had nothing to check, and the reasons of those that are undecided. */
-  readonly passed: readonly string[];
-  readonly idle: readonly string[];
-  readonly reasons: Readonly<Record<string, string>>;
+export interface RunGrade extends Tally, Hits {
   readonly hosts?: HostRoles;
   readonly digest?: string;
-  readonly failed?: readonly string[];
-  /** The `sometimes` assertions that it has not reached. Absent if an error has ended it. */
-  readonly unreached?: readonly string[];
   /** The models that the reads have met. */
   readonly models: readonly string[];
-  readonly tested: Coverage | undefined;
-  readonly caveats?: readonly Caveat[] | undefined;
   /** How many writes or syncs of data files have failed. */
   readonly refusedWrites?: number;
   /** Whether no key was read back from two servers, as when a client always goes to the leader. */
   readonly hasOneOpinion?: boolean;
   readonly service?: Service | undefined;
-  /** The hosts on which a fault has taken effect. */
-  readonly hitHosts?: readonly number[] | undefined;
-  /** How often another host has acknowledged a write while the leader was cut off. Absent if the workload shows no write. */
-  readonly takeovers?: number | undefined;
-  /** Only for a run that has tried crash points. */
-  readonly crashPoints?: readonly CrashPoint[];
-  readonly mappedFiles?: readonly string[];
 }
+
+export type AimedResult = TrialResult & { readonly tally: RunGrade };
 
 /** The load has so many turns between two deaths. */
 const TURNS_PER_DEATH = 4;
 const MAX_ERROR_LENGTH = 600;
 
-/** @param options `isNamed` says that the run has the faults of one generator */
-export function runGraded(
-  stated: Scenario,
-  { isNamed, isCalm }: Readonly<Record<'isNamed' | 'isCalm', boolean>>,
-): { readonly grade: RunGrade; readonly failures: readonly RecordedFailure[] } {
+export function runGraded(stated: Scenario): { grade: RunGrade; failures: readonly RecordedFailure[] } {
   const planned = { ...lightenLoad(stated), expectations: listChecks(stated, listModels(stated)[0]) };
   const [trace, events] = [new TraceIndex(), [] as RareEvent[]];
   const refusals: Refusal[] = [];
-  const watched = watchRun(planned, undefined, {
-    onRareEvent: (event) => {
-      events.push(event);
-      trace.add(event);
-    },
-    onRefusal: (refusal) => refusals.push(refusal),
-  });
-  const { scenario, outcome } = watched;
-  const { context, crashPoints } = (isNamed && findInterpreter(planned)) || {};
-  const { rounds = [], crashPoints: known } = findScripts(planned) ?? {};
+  const onRareEvent = (event: RareEvent): void => {
+    events.push(event);
+    trace.add(event);
+  };
+  const listeners = { onRareEvent, onRefusal: (refusal: Refusal) => refusals.push(refusal) };
+  const watched = watchRun(planned, undefined, listeners, { masks: { maskText, maskStart } });
+  const { scenario, outcome, hits } = watched;
+  const { rounds = [], row: rowRun } = stated.roundLimits?.scripts ?? {};
+  const isCalm = rowRun?.name === NO_FAULT;
   if (outcome instanceof Error) {
     const failure = {
       ...describeError(outcome, scenario),
@@ -85,10 +63,7 @@ export function runGraded(
       breaksPromise: true,
       run: watched,
     };
-    return {
-      grade: { passed: [], failed: [failure.checker], idle: [], reasons: {}, models: [], tested: undefined },
-      failures: [failure],
-    };
+    return { grade: { ...tallyRun(outcome), models: [] }, failures: [failure] };
   }
 
   const checker = getReadChecker(stated);
@@ -103,37 +78,29 @@ export function runGraded(
     scenario: played,
     outcome: { ...outcome, scenario: played, judged: { ...outcome.judged, rows } },
   };
-  const listCheckers = (isWanted: (row: JudgedRow) => unknown): readonly string[] =>
-    rows.filter(isWanted).map((row) => row.checker);
-  const undecided = rows.filter(({ verdict, vacuous }) => verdict === 'undecided' && !vacuous);
-  return {
-    grade: {
-      passed: listCheckers(({ verdict }) => verdict === 'holds'),
-      failed: listCheckers(({ witness }) => witness),
-      hosts: findHostRoles(trace, watched, rows),
-      digest: outcome.digest,
-      unreached: outcome.unreachedGoals,
-      idle: listCheckers(({ vacuous }) => vacuous),
-      reasons: Object.fromEntries(undecided.map((row) => [row.checker, row.seen])),
-      models,
-      tested: outcome.tested,
-      caveats: outcome.judged.caveats,
-      refusedWrites: countRefusals(refusals, watched.disks, events),
-      hasOneOpinion: isCalm && hasOneOpinion(trace, scenario),
-      service: context && !known ? measureService(run, trace, isCalm, rounds[0]) : undefined,
-      hitHosts: context && [...context.hitHosts],
-      takeovers: context?.lastWrite && context.takeoverCount,
-      ...(crashPoints &&
-        rounds.some(({ play }) => play === playCrashPoints) && {
-          crashPoints: [...crashPoints.points.values()],
-          mappedFiles: [...crashPoints.mappedFiles],
-        }),
-    },
-    failures: withoutConsequences(
-      checker,
-      rows.flatMap((row) => describeFailure(stated, run, row) ?? []),
-    ),
+  const grade = {
+    ...tallyRun(run.outcome),
+    ...(rowRun && hits),
+    hosts: findHostRoles(trace, watched, rows),
+    digest: outcome.digest,
+    models,
+    refusedWrites: countRefusals(refusals, watched.disks, events),
+    hasOneOpinion: isCalm && hasOneOpinion(trace, scenario),
+    service:
+      hits && rowRun && !rowRun.crashPoints ? measureService(run, trace, isCalm, rounds[0]) : undefined,
   };
+  const failures = rows.flatMap((row) => describeFailure(stated, run, row) ?? []);
+  return { grade, failures: withoutConsequences(checker, failures) };
+}
+
+/** An aimed run checks only the model that it expects, and claims nothing for the column of other checks. */
+export function runAimed(scenario: Scenario, trial: Trial): AimedResult {
+  const [result, all] = [runTrial(scenario, trial), listModels(scenario)];
+  const { wanted } = scenario.expectations.find(({ checker }) => checker === getReadChecker(scenario)) ?? {};
+  const hasColumn = (checker: string): boolean => findColumn(scenario, checker) !== 'other';
+  const [passed, idle] = [result.tally.passed.filter(hasColumn), result.tally.idle.filter(hasColumn)];
+  const models = all.filter((model) => wanted === all[0] || wanted === model);
+  return { ...result, tally: { ...result.tally, passed, idle, models } };
 }
 
 function hasOneOpinion(trace: TraceIndex, scenario: Scenario): boolean {

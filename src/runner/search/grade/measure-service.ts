@@ -4,7 +4,7 @@ import { must } from '../../../base/lib/assert.ts';
 import type { Access } from '../../../check/recovery/accesses.ts';
 import { isAccepted } from '../../../check/recovery/hosts.ts';
 import type { TraceIndex } from '../../../check/trace/trace-index.ts';
-import type { Round } from '../../../sim/nemesis/generator.ts';
+import type { Round } from '../../../sim/scenario/rounds/scripts.ts';
 import { FIRST_PROBE_ID, getRequestInterval } from '../../../sim/scenario/workload.ts';
 import { listPeriods } from '../../explain/trail/periods.ts';
 import type { WatchedRun } from '../../explain/trail/sighting.ts';

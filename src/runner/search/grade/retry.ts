@@ -97,7 +97,7 @@ export async function runRetry(
         )
       )
         return;
-      const open = [...(grade.failed ?? []), ...grade.idle, ...Object.keys(grade.reasons)];
+      const open = [...grade.failed, ...grade.idle, ...Object.keys(grade.reasons)];
       const isDecided = ![earlier.checker, ...PRECONDITIONS].some((checker) => open.includes(checker));
       const hadFault = row === undefined || findDiskGap(row, [grade]) === undefined;
       if (grade.tested?.writesReadBack && isDecided && hadFault) retry.cleanRuns += 1;

@@ -2,13 +2,9 @@
 
 import { formatCount } from '../../../base/lib/words.ts';
 import { BUSY, NEW_LEADERS } from '../../../sim/nemesis/catalogue.ts';
-import {
-  type CrashPoint,
-  isTried,
-  MAX_CRASH_POINTS,
-  mergeCrashPoints,
-} from '../../../sim/nemesis/crash-point-watch.ts';
+import { isTried, MAX_CRASH_POINTS, mergeCrashPoints } from '../../../sim/nemesis/crash-point-watch.ts';
 import { RECOVERY_CHECKERS, UNCHECKED } from '../../../sim/scenario/expectation.ts';
+import type { CrashPoint } from '../../../sim/scenario/rounds/scripts.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { Coverage } from '../../run/recovery/coverage.ts';
 import { addCoverage } from '../../run/recovery/coverage.ts';
@@ -76,7 +72,7 @@ export class Row {
   get models(): readonly string[] {
     const checker = getReadChecker(this.#scenario);
     const refuting = this.mixtures.flatMap(({ runs }) =>
-      runs.filter(({ failed }) => failed?.includes(checker)),
+      runs.filter(({ failed }) => failed.includes(checker)),
     );
     return (this.#calm?.models ?? listModels(this.#scenario)).filter((model) =>
       [...this.runs, ...refuting].every(({ models }) => models.includes(model)),

@@ -5,8 +5,9 @@ import { type CatalogueEntry, chooseRestart, listCatalogue } from '../../../sim/
 import { listTargets, type Plan } from '../../../sim/nemesis/generator.ts';
 import { allows, isDestructive, takesMajority } from '../../../sim/nemesis/nemesis.ts';
 import type { RoundChoice } from '../../../sim/nemesis/plan/expand.ts';
-import { findObstacle, type RowRun } from '../../../sim/nemesis/plan/select.ts';
+import { findObstacle } from '../../../sim/nemesis/plan/select.ts';
 import { JOIN, LEAVE } from '../../../sim/scenario/actions.ts';
+import type { RowRun } from '../../../sim/scenario/rounds/scripts.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { SwarmRandom } from '../../../sim/scenario/swarm/swarm-random.ts';
 

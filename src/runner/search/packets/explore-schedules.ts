@@ -1,6 +1,5 @@
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { JudgedRun } from '../../run/judge.ts';
-import { toPlayed } from '../../run/played-scenario.ts';
 import { delayScenario } from '../../shrink/times.ts';
 import { listDelayedVariants, listExtendedSchedules } from './next-schedules.ts';
 import { runSchedule, runSchedules, type Schedule } from './run-schedule.ts';
@@ -36,8 +35,7 @@ export type Exploration = { readonly counts: readonly number[] } & (
  * A delayed packet is tried after its receiver's next input, after the one after that, and so on. Within the
  * limits, this covers every order in which a node can see its inputs.
  */
-export function exploreSchedules(planned: Scenario, options: ExploreOptions): Exploration {
-  const scenario = toPlayed(planned);
+export function exploreSchedules(scenario: Scenario, options: ExploreOptions): Exploration {
   const { maxDeviations, maxDelayTicks, firstTick, maxSchedules, onRun } = options;
   const shiftTicks = sendsAtTickZero(scenario) ? 1 : 0;
   const baseScenario = shiftTicks === 0 ? scenario : delayScenario(scenario, shiftTicks);

@@ -10,7 +10,13 @@ import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { toShortage } from '../../../systems/native/shortage.ts';
 import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
 import { ShortageError, TracerError } from '../../../systems/sandbox/tracer-error.ts';
-import { type Failure, identifyError, identifyRow, runToIdentify } from '../../explain/identity/failures.ts';
+import {
+  type Failure,
+  identifyError,
+  identifyRow,
+  replayLoss,
+  runToIdentify,
+} from '../../explain/identity/failures.ts';
 import { formatFingerprint } from '../../run/failure-identity.ts';
 import { withoutIdleRows } from '../../run/idle-rows.ts';
 import type { JudgedRow } from '../../run/judge.ts';
@@ -18,6 +24,7 @@ import { gradeRun } from '../../run/judge-run.ts';
 import { listIdleActions } from '../../run/recovery/coverage.ts';
 import { runsServices } from '../../run/scenario-kind.ts';
 import type { RunFacts } from '../../run/simulate.ts';
+import { tallyRun } from '../../run/tally.ts';
 import type { Variation } from '../../run/variation.ts';
 import { formatKey, listPreviousKeys } from '../accepted/failure-key.ts';
 import { formatReleasedSweepKey } from '../accepted/released-keys.ts';
@@ -104,15 +111,12 @@ function runScenario(
   scenario: Scenario,
   { failedCheckers = [], onRepeat, repeatFor }: SeedContext,
 ): SeedOutcome {
-  const { judged, points, digest, unreachedGoals, tested, watched } = runToIdentify(scenario, failedCheckers);
+  const run = runToIdentify(scenario, failedCheckers);
+  const { judged, points, digest, unreachedGoals, tested, watched } = run;
   if (judged.met === 'no' && runsServices(scenario)) onRepeat?.();
   const checks = withoutIdleRows(judged.rows);
   const missedPoints = points?.rows.filter(isMissed) ?? [];
-  const vacuous = [
-    ...checks.filter((check) => check.vacuous).map(({ checker }) => checker),
-    ...unreachedGoals,
-    ...listIdleActions(tested),
-  ];
+  const vacuous = [...tallyRun(run).idle, ...unreachedGoals, ...listIdleActions(tested)];
   const unmetChecks = checks.filter((check) => !check.met && check.verdict !== 'undecided');
   const newCheckers = unmetChecks
     .map(({ checker }) => checker)
@@ -120,7 +124,9 @@ function runScenario(
   const repeated = newCheckers.length > 0 ? repeatFor?.(newCheckers) : undefined;
   if (repeated?.digest === digest && repeated.verdict === 'broken') return repeated;
   const toKey = (check: JudgedRow): string => formatKey(identifyRow(scenario, check, watched).identity);
-  const releasedKeys = unmetChecks.map((check) => toKeyPair(identifyRow(scenario, check, watched), check));
+  const releasedKeys = unmetChecks.map((check) =>
+    toKeyPair(identifyRow(scenario, check, watched ?? replayLoss(scenario, check)), check),
+  );
   const failures = [
     ...releasedKeys.map(([key]) => key),
     ...missedPoints.map(identifyPointsRow),

@@ -1,6 +1,6 @@
 import { Budget } from '../../../base/os/budget.ts';
 import { runInMacrotask } from '../../../base/os/run-in-macrotask.ts';
-import { findFailures } from '../../explain/identity/failures.ts';
+import { identifyRun } from '../../explain/identity/failures.ts';
 import { prepareTestcase } from '../../open/load.ts';
 import type { Testcase, TestcaseText } from '../../open/testcase.ts';
 import { dropSnapshots } from '../../run/snapshots.ts';
@@ -36,8 +36,8 @@ export function runShrinkTask({ source, name, ...plan }: ShrinkTask): Promise<st
 /** Returns the text of the shrunk testcase, or `undefined` if the run does not fail the checker. */
 export function shrinkSeed(testcase: Testcase, plan: ShrinkPlan): string | undefined {
   const { seed, checker, outputPath, maxRuns, timeBudgetMs } = plan;
-  const scenario = testcase.build(seed);
-  const failure = findFailures(scenario, checker).find(({ identity }) => identity.checker === checker);
+  const { scenario, failures } = identifyRun(testcase.build(seed), checker);
+  const failure = failures.find(({ identity }) => identity.checker === checker);
   if (failure === undefined) return undefined;
   const budget = new Budget(timeBudgetMs);
   const shouldStop = (): boolean => budget.isSpent;

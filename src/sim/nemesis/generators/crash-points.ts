@@ -7,16 +7,11 @@
 import { must } from '../../../base/lib/assert.ts';
 import { hashText } from '../../../base/lib/hash.ts';
 import { rotate } from '../../../base/lib/order.ts';
+import type { CrashForm, CrashPoint, Round } from '../../scenario/rounds/scripts.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import type { Ticks } from '../context.ts';
-import {
-  type CrashForm,
-  type CrashPoint,
-  isPlainWrite,
-  listCrashForms,
-  MAX_CRASH_POINTS,
-} from '../crash-point-watch.ts';
-import { type FaultGenerator, LONG, type Round, type Stage } from '../generator.ts';
+import { isPlainWrite, listCrashForms, MAX_CRASH_POINTS } from '../crash-point-watch.ts';
+import { type FaultGenerator, LONG, type Stage } from '../generator.ts';
 import { type Crashes, keepBursting, keepWriting, readUnderLeader } from './crash-requests.ts';
 
 /** Small stores often compact their logs after a hundred entries. After so many writes without any news, the script ends. */
@@ -45,7 +40,7 @@ export function atEachCrashPoint(kind: 'kill' | 'crash'): FaultGenerator {
       kind,
       target: limits.keepsMajority ? 'leader' : 'all',
       form: 'plain',
-      play: playCrashPoints,
+      play: 'crash-points',
     } as const;
     if (crashPoints === undefined)
       return baseline.writesFiles === false ? [] : [{ ...step, failovers: 2 * LONG, rest: 1 }];

@@ -3,8 +3,9 @@
 import { rotate } from '../../../base/lib/order.ts';
 import { NEVER } from '../../../base/lib/ratio.ts';
 import type { Key } from '../../../base/model/ids.ts';
+import type { Round } from '../../scenario/rounds/scripts.ts';
 import type { Ticks } from '../context.ts';
-import type { Round, Stage } from '../generator.ts';
+import type { Stage } from '../generator.ts';
 import { awaitWrite } from './outages.ts';
 
 const BATCH_SIZE = 4;

@@ -2,13 +2,14 @@
 
 import { rotate } from '../../../base/lib/order.ts';
 import { RECOVERY_FAILOVERS } from '../../scenario/rounds/limits.ts';
+import type { Round } from '../../scenario/rounds/scripts.ts';
 import { isTraced } from '../../scenario/services.ts';
 import type { Ticks } from '../context.ts';
-import type { Round, Stage } from '../generator.ts';
+import type { Stage } from '../generator.ts';
 import type { Outage } from '../nemesis.ts';
 import { flood } from './requests.ts';
 
-type Script = (stage: Stage, round: Round) => Ticks;
+export type Script = (stage: Stage, round: Round) => Ticks;
 
 /** With so many writes at once, some wait in a queue of the leader, and the log of an absent host outgrows the others. */
 const CONCURRENT_WRITES = 4;

@@ -2,8 +2,9 @@
 
 import { rotate } from '../../../base/lib/order.ts';
 import { MAX_FAILOVER_TICKS } from '../../scenario/rounds/failover.ts';
-import { BRIEF, type FaultGenerator, fault, oneOf, type Step } from '../generator.ts';
-import { allows, isDestructive, type Target } from '../nemesis.ts';
+import type { Step, Target } from '../../scenario/rounds/scripts.ts';
+import { BRIEF, type FaultGenerator, fault, oneOf } from '../generator.ts';
+import { allows, isDestructive } from '../nemesis.ts';
 
 const TARGETS: readonly Target[] = ['one', 'minority', 'leader', 'leader', 'majority', 'all'];
 const RESTARTS: readonly string[] = ['crash', 'kill'];

@@ -1,7 +1,7 @@
 /** Reacts to rare moments with faults. One run thus tries dozens of them, each in the state that the earlier ones have left. */
 
 import { Dice, openStream } from '../../../base/lib/random.ts';
-import type { Fault } from '../../scenario/rounds/forms.ts';
+import type { Fault, FaultEffect, Tactics } from '../../scenario/rounds/scripts.ts';
 import type { Ticks } from '../context.ts';
 import type { Stage } from '../generator.ts';
 import { ACKNOWLEDGEMENT, type Moment } from '../moments.ts';
@@ -16,29 +16,7 @@ export const EFFECTS = {
   cut: { kind: 'partition' },
   'hold-out': { kind: 'partition', form: 'hold-out' },
   'hold-in': { kind: 'partition', form: 'hold-in' },
-} as const satisfies Record<string, Fault>;
-
-export type FaultEffect = keyof typeof EFFECTS;
-
-/** How one run behaves. Each run has only a few habits, so that it repeats them (Groce et al., Swarm Testing, 2012). */
-export interface Tactics {
-  /** The labels or situations of the moments that it answers. Without any, it answers all. */
-  readonly aims: readonly string[];
-  readonly effects: readonly FaultEffect[];
-  /** What briefly hits the other hosts at the same time. */
-  readonly sideEffect: FaultEffect;
-  /** In percent: how often it answers such a moment, ends each earlier fault then, and hits each other host. */
-  readonly answerPercent: number;
-  readonly endPercent: number;
-  readonly sidePercent: number;
-  /** In percent of the failover time: how long it waits for a moment, before it starts a fault without one. */
-  readonly waitPercent: number;
-  /** In percent: how often a host gets a read at a rare moment, and how often a write. */
-  readonly reads: number;
-  readonly writes: number;
-  /** Whether it also starts bursts, stalls and holds at rare moments, if the scenario allows them. */
-  readonly isBusy?: boolean;
-}
+} as const satisfies Record<FaultEffect, Fault>;
 
 /** The lengths of faults, in percent of the failover time. */
 const LENGTHS = [1, 10, 40, 100, 200, 200];

@@ -2,10 +2,11 @@
 
 import { rotate } from '../../../base/lib/order.ts';
 import { type Key, key as toKey } from '../../../base/model/ids.ts';
+import type { Round } from '../../scenario/rounds/scripts.ts';
 import { FIRST_PROBE_ID } from '../../scenario/workload.ts';
 import { readFaultChange } from '../../trace/fault-periods.ts';
 import type { Ticks } from '../context.ts';
-import type { Round, Stage } from '../generator.ts';
+import type { Stage } from '../generator.ts';
 
 const READS_PER_FAULT = 16;
 /** The load of a large cluster could otherwise use up all requests. */

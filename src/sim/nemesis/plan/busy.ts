@@ -5,9 +5,9 @@ import type { Ratio } from '../../../base/lib/ratio.ts';
 import type { ScenarioFile } from '../../scenario/file/scenario-fields.ts';
 import { fixLatency } from '../../scenario/rounds/forms.ts';
 import type { BusyLimits, RoundCluster } from '../../scenario/rounds/limits.ts';
+import type { Round } from '../../scenario/rounds/scripts.ts';
 import type { DrawnEntry } from '../../scenario/swarm/fault-generator.ts';
 import type { SwarmRandom } from '../../scenario/swarm/swarm-random.ts';
-import type { Round } from '../generator.ts';
 
 /**
  * A heartbeat can wait at its sender, on its way and at its receiver. The measured failover is often twice the shortest

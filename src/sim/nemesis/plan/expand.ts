@@ -18,17 +18,14 @@ import {
   MIN_FAILOVER_TICKS,
 } from '../../scenario/rounds/failover.ts';
 import { planLoad } from '../../scenario/rounds/load.ts';
+import type { RowRun } from '../../scenario/rounds/scripts.ts';
 import type { SwarmKind } from '../../scenario/swarm/kinds.ts';
 import { SwarmRandom } from '../../scenario/swarm/swarm-random.ts';
 import { allowsProbes } from '../client.ts';
-import type { Ticks } from '../context.ts';
-import type { Round, Stage } from '../generator.ts';
-import { playCrashPoints } from '../generators/crash-points.ts';
-import { followWrites, overlapWrites, readAtRareMoments } from '../generators/requests.ts';
-import type { Scripts } from '../interpreter.ts';
+import { needsScripts } from '../start-scripts.ts';
 import { planBusyLimits } from './busy.ts';
 import { Schedule } from './schedule.ts';
-import { mixRounds, type RowRun, selectRow } from './select.ts';
+import { mixRounds, selectRow } from './select.ts';
 
 /** Scripts send requests of their own at the moments that matter. */
 const REQUESTS_PER_FAILOVER = { usual: 3, scripted: 2 };
@@ -133,7 +130,7 @@ function expandRounds(file: ScenarioFile, seed: number, baseline: Baseline, row?
       ...(duplicate && (isStated('network') || isStated('swarm.duplicate')) && { duplicate }),
     },
     workload: load,
-    roundLimits: { ...limits, scripts: planScripts(rounds, senders, row) },
+    roundLimits: { ...limits, scripts: needsScripts(rounds, row) ? { rounds, senders, row } : undefined },
     faults: [...file.faults, ...entries],
     heal: { at: healTick, play: true },
     recovery: recoveryTicks,
@@ -147,36 +144,4 @@ function expandRounds(file: ScenarioFile, seed: number, baseline: Baseline, row?
         : []),
     ],
   };
-}
-
-/** Bursts and crash points have requests of their own. */
-function planScripts(
-  rounds: readonly Round[],
-  senders: Scripts['senders'],
-  row?: RowRun,
-): Scripts | undefined {
-  const followed = rounds.filter(
-    ({ isMixed, bursts, isSlow, play }) => isMixed && !bursts && !isSlow && play !== playCrashPoints,
-  );
-  const hasScript = rounds.some(({ play, requests }) => play ?? requests);
-  if (!hasScript && (row ? rounds.some(({ bursts }) => bursts) : followed.length === 0)) return undefined;
-  function* playRounds(stage: Stage): Ticks {
-    for (const round of rounds) yield* (round.play ?? round.requests)?.(stage, round) ?? [];
-  }
-  const start = (stage: Stage): readonly Ticks[] => {
-    const { context } = stage;
-    const isActive = (): boolean =>
-      row
-        ? !row.crashPoints
-        : followed.some(
-            ({ at, until }) => at - 2 * context.stepTicks <= context.tick && context.tick <= until,
-          );
-    return [
-      readAtRareMoments(stage),
-      playRounds(stage),
-      overlapWrites(stage, isActive),
-      followWrites(stage, isActive),
-    ];
-  };
-  return { start, senders, rounds, crashPoints: row?.crashPoints };
 }

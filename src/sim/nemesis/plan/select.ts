@@ -2,17 +2,13 @@
 
 import { must } from '../../../base/lib/assert.ts';
 import { MAX_SEED } from '../../../base/lib/random.ts';
+import type { RowRun, Step } from '../../scenario/rounds/scripts.ts';
 import { SwarmRandom } from '../../scenario/swarm/swarm-random.ts';
 import { type CatalogueEntry, findReplicas, listCatalogue } from '../catalogue.ts';
-import { type FaultGenerator, LONG, type Plan, type Step } from '../generator.ts';
+import { type FaultGenerator, LONG, type Plan } from '../generator.ts';
 import { atEachCrashPoint } from '../generators/crash-points.ts';
 import { anyFault } from '../generators/random.ts';
 import { allows, isDestructive } from '../nemesis.ts';
-
-/** A run of a row of `grade`. With `crashPoints`, it only goes on with those. */
-export interface RowRun extends Pick<Plan, 'attempt' | 'crashPoints'> {
-  readonly name: string;
-}
 
 /** What loses writes most often. Each run begins with two of these, and three seeds in a row put each first. */
 const LIKELIEST: readonly Step[] = [

@@ -9,20 +9,7 @@ import type { DrawnEntry } from '../swarm/fault-generator.ts';
 import { FAULT_GENERATORS, type SwarmKind } from '../swarm/kinds.ts';
 import type { SwarmRandom } from '../swarm/swarm-random.ts';
 import type { RoundCluster } from './limits.ts';
-
-export interface Fault {
-  /** `distance` is no fault: one host is as far from its peers as the swarm allows, and all other links are as short. */
-  readonly kind: SwarmKind | 'distance' | 'busy';
-  /**
-   * By default, the seed draws one. `plain` is the simplest, such as a clean cut. After `forever` the host stays down.
-   * With `alone`, a host loses its disk while its peers are cut off. A link that is held delivers its packets late.
-   */
-  readonly form?: 'plain' | 'forever' | 'alone' | 'lost-reply' | 'hold-in' | 'hold-out' | undefined;
-  /** How much of the unsynced data a power failure loses. By default, the seed decides. */
-  readonly loses?: 'all' | 'some' | undefined;
-  /** The other ends of the links that a partition affects. By default, all other servers. */
-  readonly peers?: readonly number[] | undefined;
-}
+import type { Fault } from './scripts.ts';
 
 export interface PlacedFault extends Fault, Readonly<Record<'at' | 'until' | 'number', number>> {
   readonly hosts: readonly number[];

@@ -1,6 +1,7 @@
 import type { NamedAction } from '../actions.ts';
 import type { SwarmKind } from '../swarm/kinds.ts';
 import type { Range } from '../swarm/swarm-random.ts';
+import type { Scripts } from './scripts.ts';
 
 /** A host counts as recovered so many failover times after its fault has ended. */
 export const RECOVERY_FAILOVERS = 3;
@@ -50,7 +51,7 @@ export interface RoundLimits extends RoundCluster {
   readonly failoverTicks: number;
   readonly busy?: BusyLimits | undefined;
   /** What `sim/nemesis` plays during the run. Until then, the scenario lacks some of its acts. */
-  readonly scripts?: object | undefined;
+  readonly scripts?: Scripts | undefined;
   /** Whether the scenario leaves it open how often the clients send requests. */
   readonly hasDefaultPace: boolean;
 }

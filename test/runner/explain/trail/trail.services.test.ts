@@ -15,6 +15,7 @@ import { formatWitnesses } from '../../../../src/runner/report/terminal/verdicts
 import { createWording } from '../../../../src/runner/run/create-wording.ts';
 import { listDroppedLines } from '../../../../src/runner/run/host-log.ts';
 import { runAndJudge } from '../../../../src/runner/run/judge-run.ts';
+import { simulate } from '../../../../src/runner/run/simulate.ts';
 import { shrinkFailure } from '../../../../src/runner/search/sweep/shrink-run.ts';
 import type { Change } from '../../../../src/sim/kernel/disk/change.ts';
 import { DiskReporter } from '../../../../src/sim/kernel/disk/disk-reporter.ts';
@@ -342,7 +343,7 @@ testTraced('the log of a host says when a power failure has left zeros', async (
   const scenario = loadCluster(t, JSON.stringify({ services: { db: { command } }, faults, end: 250_000 }));
   const disks = new DiskRecorder([]);
   const observer = { record: () => {}, findsOrigins: false, disks };
-  await runInMacrotask(() => runAndJudge(scenario.build(1), undefined, observer));
+  await runInMacrotask(() => simulate(scenario.build(1), { sockets: observer }));
   const log = disks.events
     .flatMap(listDroppedLines)
     .map(({ text }) => `${text}\n`)

@@ -4,12 +4,11 @@ import test, { type ExecutionContext } from 'ava';
 import { must } from '../../../../src/base/lib/assert.ts';
 import { runInMacrotask } from '../../../../src/base/os/run-in-macrotask.ts';
 import { formatScenario } from '../../../../src/runner/open/parse/format-scenario.ts';
-import { simulate } from '../../../../src/runner/run/simulate.ts';
-import { findInterpreter } from '../../../../src/runner/run/simulation.ts';
+import { playRun } from '../../../../src/runner/run/judge-run.ts';
 import { exploreRounds } from '../../../../src/runner/search/explore/rounds/explore-rounds.ts';
 import { withRoundsPlan } from '../../../../src/runner/search/explore/rounds/plan.ts';
 import type { Trial } from '../../../../src/runner/search/explore/trial.ts';
-import type { Tactics } from '../../../../src/sim/nemesis/generators/rare-moments.ts';
+import type { Tactics } from '../../../../src/sim/scenario/rounds/scripts.ts';
 import { runApplication, temporaryFolder } from '../../../cli/application.ts';
 import { writeRaftScenario } from '../../../corpus/raft/raft-store.ts';
 import { needs, TRACER } from '../../../needs.ts';
@@ -40,12 +39,11 @@ swarm: { rounds: 1, failover: 500, ${swarm} }`;
 async function improvise(t: ExecutionContext, text: string, tactics = TACTICS, files = {}) {
   const base = loadCluster(t, text, files).build(1);
   const scenario = withRoundsPlan(base, { kind: 'aimed', tactics });
-  const { digest } = await runInMacrotask(() => simulate(scenario));
-  const { nemesis, played } = findInterpreter(scenario);
+  const { outcome, outages, scenario: played } = await runInMacrotask(() => playRun(scenario));
   return {
     played,
-    digest: `${digest}`,
-    faults: nemesis.outages.map((outage) => ({ ...outage, host: outage.hosts[0], effect: outage.kind })),
+    digest: outcome.digest,
+    faults: outages.map((outage) => ({ ...outage, host: outage.hosts[0], effect: outage.kind })),
     probes: played.acts.filter(({ kind }) => kind === 'request' || kind === 'action'),
   };
 }

@@ -11,7 +11,7 @@ test("a diagnosis quotes the store's own error, and the error between its hosts"
   const hook = `if (key === '/copy') { console.log("KeyError: 'peer'"); return send(404, 'no route'); }
     if (isWrite) { values.set(key, body); await fetch('http://db2/copy'); return send(200); }`;
   const { build } = loadCluster(t, formatHooked({}), { 'store.js': formatStore(hook) });
-  const { failures } = await runInMacrotask(() => runGraded(build(1), {}));
+  const { failures } = await runInMacrotask(() => runGraded(build(1)));
   const { errors } = diagnose(failures.find(({ checker }) => checker === 'register'));
   t.regex(errors.join('\n'), /prints: KeyError: 'peer'\nGET \/copy from db. to db2:80 gets 404 no route/);
 });
@@ -27,7 +27,7 @@ test('a store that loses its old keys after a fault is not taken for a cache', a
 test('a lost disk is a cause of its own, and is not told as a missing sync', async (t) => {
   const text = formatCluster('', 'faults: [{ at: 1000, crash: all, disk: lost, until: 1100 }]');
   const { build } = loadCluster(t, text);
-  const { failures } = await runInMacrotask(() => runGraded(build(1), {}));
+  const { failures } = await runInMacrotask(() => runGraded(build(1)));
   const { id, steps } = diagnose(failures[0]);
   t.is(id, 'lost-disk');
   t.notRegex(steps.join(), /no written data/);
@@ -45,7 +45,7 @@ test('a lost disk is a cause of its own, and is not told as a missing sync', asy
 async function runMeasured(t, text: string, files) {
   const { build, measureHere } = loadCluster(t, text, files);
   await runInMacrotask(measureHere);
-  return runInMacrotask(() => runGraded(build(1), {}));
+  return runInMacrotask(() => runGraded(build(1)));
 }
 
 for (const fault of ['kill: db1', 'crash: db1, unsynced: lost'])
@@ -106,7 +106,7 @@ test('a stale read of a key whose values repeat is not called linearizable at be
   const { build } = loadCluster(t, text, {
     'store.js': formatStore("if (key.endsWith('/x')) values.delete(key)"),
   });
-  const { failures } = await runInMacrotask(() => runGraded(build(1), {}));
+  const { failures } = await runInMacrotask(() => runGraded(build(1)));
   const { seen } = failures[0].run.outcome.judged.rows.find(({ checker }) => checker === 'register');
   t.regex(seen, /operations, not linearizable$/);
 });

@@ -1,11 +1,11 @@
 /** Grades a store with results that the tests make up. */
 
 import { Budget } from '../../../../src/base/os/budget.ts';
+import { CONSISTENCY_MODELS } from '../../../../src/check/consistency/check-model.ts';
 import { readScenarioFile } from '../../../../src/runner/open/parse/scenario-file.ts';
 import { describeAdvice } from '../../../../src/runner/report/grade/advice.ts';
 import { createGradeReport } from '../../../../src/runner/report/grade/report.ts';
 import { AcceptedKeys } from '../../../../src/runner/search/accepted/accepted-keys.ts';
-import { listModels } from '../../../../src/runner/search/grade/checks.ts';
 import { StoreGrading } from '../../../../src/runner/search/grade/grade-store.ts';
 
 export const TESTED = {
@@ -15,7 +15,16 @@ export const TESTED = {
   writesReadBack: 50,
   busy: { burstOperations: 9 },
 };
-const passTrial = async () => ({ failures: [], features: [], doubts: [], unreached: [], tested: TESTED });
+export const PASSED = {
+  passed: ['acknowledged-writes', 'convergence', 'recovery', 'register'],
+  failed: [],
+  idle: [],
+  reasons: {},
+  models: CONSISTENCY_MODELS,
+  tested: TESTED,
+  hitHosts: [1, 2, 3],
+};
+const passTrial = async () => ({ failures: [], features: [], doubts: [], unreached: [], tally: PASSED });
 export const failure = (checker, breaksPromise = true) => ({
   checker,
   key: `${checker}: x`,
@@ -41,21 +50,8 @@ export async function grade(
   const scenario = parse(file).build(1, baseline);
   const runRow = async ({ name }) => {
     const { failures = [], ...rest } = results[name] ?? {};
-    const passed = ['acknowledged-writes', 'convergence', 'recovery', 'register'].filter(
-      (one) => !failures.some(({ checker }) => checker === one),
-    );
-    return {
-      failures,
-      grade: {
-        passed,
-        idle: [],
-        reasons: {},
-        models: listModels(scenario),
-        tested: TESTED,
-        hitHosts: [1, 2, 3],
-        ...rest,
-      },
-    };
+    const passed = PASSED.passed.filter((one) => !failures.some(({ checker }) => checker === one));
+    return { failures, grade: { ...PASSED, passed, ...rest } };
   };
   const grading = new StoreGrading(scenario, {
     graders: [{ runRow, runTrial }],

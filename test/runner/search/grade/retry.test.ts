@@ -21,7 +21,7 @@ const LOST = {
 /** Only a run that is planned anew has the failures, as after an edit that shifts the timing. */
 async function retry({ row = 'kill', failures = [LOST], earlier = {}, reasons = {} }) {
   const state = { earlier: [{ ...LOST, promised: true, ...earlier }], found: [], cleanRuns: 0 };
-  const grade = { idle: [], reasons, tested: { writesReadBack: 30 } };
+  const grade = { failed: [], idle: [], reasons, tested: { writesReadBack: 30 } };
   const runRow = async ({ trial }) => ({ grade, failures: trial ? [] : failures });
   const options = { firstSeed: 1, budget: new Budget(), accepted: new AcceptedKeys([]) };
   await runRetry(state, scenario, { runRow }, options, () => ({ record: { row }, scenario }));
@@ -60,7 +60,7 @@ test('an accepted key does not end the search for another key of its cause', asy
   const earlier = ['accepted', 'open'].map((name) => ({ ...LOST, key: `no-panic: ${name}`, promised: true }));
   const state = { earlier, found: [], cleanRuns: 0 };
   const due = [...earlier];
-  const runRow = async () => ({ grade: { idle: [], reasons: {} }, failures: due.splice(0, 1) });
+  const runRow = async () => ({ grade: { failed: [], idle: [], reasons: {} }, failures: due.splice(0, 1) });
   const options = { firstSeed: 1, budget: new Budget(), accepted: new AcceptedKeys([earlier[0].key]) };
   await runRetry(state, scenario, { runRow }, options, () => ({ record: { row: 'kill' }, scenario }));
   t.deepEqual(

@@ -7,9 +7,6 @@ export function runFirstOfRow({ build, buildWith, measureHere }, name, seed = 1)
   return runInMacrotask(() => {
     measureHere();
     const { choice, plan, obstacle } = listSituations(build(1)).find((row) => row.name === name);
-    return (
-      obstacle ??
-      runGraded(buildWith(seed, { ...choice, plan: plan(0) }), { isNamed: true, isCalm: name === 'no-fault' })
-    );
+    return obstacle ?? runGraded(buildWith(seed, { ...choice, plan: plan(0) }));
   });
 }

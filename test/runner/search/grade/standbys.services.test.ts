@@ -23,7 +23,7 @@ async function run(t, faults: string) {
     .replace('heal: 500', 'heal: 2500')
     .replace('port: 80, ', '');
   const { build } = loadCluster(t, text, { 'store.js': STORE });
-  return (await runInMacrotask(() => runGraded(build(1), {}))).grade;
+  return (await runInMacrotask(() => runGraded(build(1)))).grade;
 }
 
 test('a restarted primary counts as serving only when it has taken over again', async (t) => {

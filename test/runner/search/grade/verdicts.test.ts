@@ -1,7 +1,7 @@
 /** The cells and the verdict of `grade`. */
 
 import test from 'ava';
-import { failure, grade, LOST, STALE, TESTED } from './mock-grading.ts';
+import { failure, grade, LOST, PASSED, STALE, TESTED } from './mock-grading.ts';
 
 const VERDICTS = [
   ['a promised row fails', { 'crash-all': LOST }, {}, 'failed'],
@@ -112,7 +112,13 @@ test('an aimed failure that does not repeat prevents a pass, and aimed runs chec
   const runTrial = async ({ rounds }, _, expectations) => {
     t.deepEqual(expectations, [{ checker: 'register', wanted: 'regular' }]);
     budget.isSpent = rounds.kind !== 'calm';
-    return { failures: budget.isSpent ? [failure('no-panic')] : [], features: [], doubts: [], unreached: [] };
+    return {
+      failures: budget.isSpent ? [failure('no-panic')] : [],
+      features: [],
+      doubts: [],
+      unreached: [],
+      tally: PASSED,
+    };
   };
   t.is(
     (await grade({}, { rest: 'expect: { register: regular }', runTrial, options: { budget } })).verdict,

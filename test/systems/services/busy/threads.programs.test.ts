@@ -92,7 +92,7 @@ swarm: { rounds: 6 }`;
     await useTestcase(t, file, ({ build, buildWith }) => {
       const { choice, plan } = listSituations(build(1)).find(({ name }) => name === row);
       for (const seed of SEEDS) {
-        const { failures, grade } = runGraded(buildWith(seed, { ...choice, plan: plan(0) }), {});
+        const { failures, grade } = runGraded(buildWith(seed, { ...choice, plan: plan(0) }));
         t.deepEqual([failures.length > 0, grade.reasons], [bug !== 'none', {}]);
       }
     });

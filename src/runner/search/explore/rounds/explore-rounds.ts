@@ -1,9 +1,10 @@
 /** The search of `orrery explore` for a cluster: it aims each run at the rare moments that have had the fewest faults. */
 
 import { Dice, MAX_SEED, openStream } from '../../../../base/lib/random.ts';
-import { EFFECTS, type FaultEffect, type Tactics } from '../../../../sim/nemesis/generators/rare-moments.ts';
+import { EFFECTS } from '../../../../sim/nemesis/generators/rare-moments.ts';
 import type { Moment } from '../../../../sim/nemesis/moments.ts';
 import type { RoundLimits } from '../../../../sim/scenario/rounds/limits.ts';
+import type { FaultEffect, Tactics } from '../../../../sim/scenario/rounds/scripts.ts';
 import { addCoverage, listIdleActions } from '../../../run/recovery/coverage.ts';
 import { type NearFinding, planNearTrial } from '../near.ts';
 import { type ExploreOptions, type FaultExploration, Search } from '../search.ts';
@@ -54,7 +55,7 @@ export async function exploreRounds(
         aimedRuns: aimedRuns + Number(plan?.kind === 'aimed'),
         plainRuns: plainRuns + Number(plan?.kind === 'plain'),
         ...(near && { repeatedRuns: repeatedRuns + Number(plan?.kind === 'repeated') }),
-        tested: addCoverage(tested, result.tested),
+        tested: addCoverage(tested, result.tally?.tested),
       },
     };
   });

@@ -1,9 +1,7 @@
 /** The runs of a search on a scenario with rounds, and the ordinary scenarios that they amount to. */
 
 import { must } from '../../../../base/lib/assert.ts';
-import { maskStart, maskText } from '../../../../base/os/secrets.ts';
 import { allowsProbes } from '../../../../sim/nemesis/client.ts';
-import { atRareMoments, type Tactics } from '../../../../sim/nemesis/generators/rare-moments.ts';
 import { withScripts } from '../../../../sim/nemesis/interpreter.ts';
 import type { Moment } from '../../../../sim/nemesis/moments.ts';
 import type { RoundChoice } from '../../../../sim/nemesis/plan/expand.ts';
@@ -11,6 +9,7 @@ import type { Act } from '../../../../sim/scenario/act.ts';
 import { HEAL_ACT_NUMBER } from '../../../../sim/scenario/expand/acts.ts';
 import { FIRST_SWARM_ACT_NUMBER } from '../../../../sim/scenario/expand/expansion.ts';
 import { RECOVERY_FAILOVERS } from '../../../../sim/scenario/rounds/limits.ts';
+import type { Tactics } from '../../../../sim/scenario/rounds/scripts.ts';
 import type { Scenario } from '../../../../sim/scenario/scenario.ts';
 import { extendLoad } from '../../../../sim/scenario/workload.ts';
 import { sortActs } from '../../../shrink/act-groups.ts';
@@ -58,16 +57,9 @@ export function withRoundsPlan(scenario: Scenario, { kind, tactics, schedule }: 
   const [load, heal] = [must(scenario.workload, 'a workload'), must(scenario.heal, 'a heal')];
   const at = findQuietTick(scenario) + FAILOVERS[kind] * failoverTicks;
   const isLight = kind !== 'calm' && hasDefaultPace && allowsProbes(load);
-  const [firstTick, lastTick] = [findQuietTick(scenario) + failoverTicks, at - failoverTicks];
+  const [from, until] = [findQuietTick(scenario) + failoverTicks, at - failoverTicks];
   return {
-    ...withScripts(
-      scenario,
-      tactics && {
-        start: (stage) => [atRareMoments(stage, tactics, firstTick, lastTick)],
-        senders: 'extra',
-        masks: { maskText, maskStart },
-      },
-    ),
+    ...withScripts(scenario, tactics && { rounds: [], senders: 'extra', aimed: { tactics, from, until } }),
     workload: extendLoad(isLight ? { ...load, loop: { kind: 'open', everyTicks: failoverTicks } } : load, at),
     acts: sortActs([...listOwnActs(scenario), { kind: 'heal', at, number: HEAL_ACT_NUMBER }]),
     heal: { ...heal, at },

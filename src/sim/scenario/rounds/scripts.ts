@@ -1,0 +1,104 @@
+/** The faults of rounds, as plain data. `sim/nemesis` has the scripts that they name. */
+
+import type { SwarmKind } from '../swarm/kinds.ts';
+
+export interface Scripts {
+  readonly rounds: readonly Round[];
+  /** Who sends the requests: additional clients, idle clients of the load, or nobody. */
+  readonly senders: 'extra' | 'idle' | 'none';
+  readonly row?: RowRun | undefined;
+  /** Faults at rare moments, in place of any rounds. */
+  readonly aimed?: { readonly tactics: Tactics; readonly from: number; readonly until: number };
+}
+
+/** A run of the generator with this name, for a row of `grade`. With `crashPoints`, it only goes on with those. */
+export interface RowRun {
+  readonly name: string;
+  readonly attempt: number;
+  readonly crashPoints?: readonly CrashPoint[] | undefined;
+}
+
+export interface Fault {
+  /** `distance` is no fault: one host is as far from its peers as the swarm allows, and all other links are as short. */
+  readonly kind: SwarmKind | 'distance' | 'busy';
+  /**
+   * By default, the seed draws one. `plain` is the simplest, such as a clean cut. After `forever` the host stays down.
+   * With `alone`, a host loses its disk while its peers are cut off. A link that is held delivers its packets late.
+   */
+  readonly form?: 'plain' | 'forever' | 'alone' | 'lost-reply' | 'hold-in' | 'hold-out' | undefined;
+  /** How much of the unsynced data a power failure loses. By default, the seed decides. */
+  readonly loses?: 'all' | 'some' | undefined;
+  /** The other ends of the links that a partition affects. By default, all other servers. */
+  readonly peers?: readonly number[] | undefined;
+}
+
+/** A number names one host. During a run, `one` is the host whose last fault is longest ago. */
+export type Target = 'one' | 'minority' | 'majority' | 'all-but-leader' | 'all' | 'leader' | number;
+
+export interface Step extends Fault {
+  readonly target: Target;
+  /** Set if it harms more hosts than its target, so that no majority may stay healthy. */
+  readonly isWide?: true;
+  /** Its length in failover times. By default, the seed draws it. */
+  readonly failovers?: number | undefined;
+  readonly minTicks?: number;
+  /** Whether it lasts 30 s in a store whose baseline has shown no failover. */
+  readonly outlastsFailover?: boolean;
+  /** Set for a step of a row that mixed rounds have drawn. */
+  readonly isMixed?: boolean;
+  /** The failover times before it, or several to draw from. By default, the cluster gets time to recover. */
+  readonly rest?: number | readonly number[];
+  /** Its rest then counts from the beginning of the previous step, and not from its end. */
+  readonly overlaps?: true;
+  /** Makes the machine busy, with so many bursts: during a step of the kind `busy`, or before any other. */
+  readonly bursts?: number;
+  /** The load of the whole run is then light. */
+  readonly isSlow?: true;
+  /** This script injects the fault during the run, and must have ended it by `round.until`. It begins when the previous script has ended. */
+  readonly play?: 'outage' | 'sudden-outage' | 'in-turn' | 'new-leaders' | 'short-write' | 'crash-points';
+  /** Sends requests around a fault that has no such script. */
+  readonly requests?: 'fill-logs' | 'write-at-replicas';
+}
+
+export interface Round extends Step {
+  readonly at: number;
+  readonly until: number;
+}
+
+/** A kill, or a power failure that loses all or some of the unsynced data. */
+export type CrashForm = 'kill' | 'all' | 'some';
+
+export interface CrashPoint {
+  readonly name: string;
+  /** How often one host has passed it in one run, at most. */
+  passes: number;
+  /** Whether only hosts that were recovering from a fault have passed it. */
+  isOfRecovery: boolean;
+  /** The point of the crash whose recovery has first passed it. */
+  readonly trigger?: string | undefined;
+  tried: readonly CrashForm[];
+  /** Whether all hosts that pass it have once been stopped there together. */
+  hasStoppedAll: boolean;
+}
+
+export type FaultEffect = 'crash' | 'kill' | 'pause' | 'isolate' | 'cut' | 'hold-out' | 'hold-in';
+
+/** How one run behaves. Each run has only a few habits, so that it repeats them (Groce et al., Swarm Testing, 2012). */
+export interface Tactics {
+  /** The labels or situations of the moments that it answers. Without any, it answers all. */
+  readonly aims: readonly string[];
+  readonly effects: readonly FaultEffect[];
+  /** What briefly hits the other hosts at the same time. */
+  readonly sideEffect: FaultEffect;
+  /** In percent: how often it answers such a moment, ends each earlier fault then, and hits each other host. */
+  readonly answerPercent: number;
+  readonly endPercent: number;
+  readonly sidePercent: number;
+  /** In percent of the failover time: how long it waits for a moment, before it starts a fault without one. */
+  readonly waitPercent: number;
+  /** In percent: how often a host gets a read at a rare moment, and how often a write. */
+  readonly reads: number;
+  readonly writes: number;
+  /** Whether it also starts bursts, stalls and holds at rare moments, if the scenario allows them. */
+  readonly isBusy?: boolean;
+}
