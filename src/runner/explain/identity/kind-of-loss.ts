@@ -5,42 +5,47 @@ import { hostNumber } from '../../../sim/world/node-ids.ts';
 import type { Sighting, WatchedRun } from '../trail/sighting.ts';
 import { findTrail, listHolders, locateAcknowledgement, type Trail } from '../trail/trail.ts';
 
+/** What has become of a lost write on the hosts that had it, with the text for the key of its failure. */
+const FATES = {
+  undeleted: 'a deleted key is back',
+  unseen: 'it has no trail',
+  unheld: 'acknowledged before any host had it',
+  'running-alone': 'its only holder kept running',
+  running: 'its holders kept running',
+  unsynced: 'not synced before a power failure',
+  unreplicated: 'not replicated before a restart',
+  'some-in-memory': 'only in memory when some holders restarted',
+  'in-memory': 'only in memory when all holders restarted',
+  'partly-synced': 'partly synced before a power failure',
+  written: 'written, but missing after a restart',
+};
+
+export type Fate = keyof typeof FATES;
+
 /**
  * Says how the write of a witness was lost, as far as its trail shows, and what 0.6.0 called that. A name of 0.6.0 goes
  * on accepting all that it named then, so it must not be used for anything narrower.
- * @param targets the hosts that store values. Keys of failures rely on the default.
  */
-export function findKindOfLoss(
-  run: WatchedRun,
-  witness: TraceWitness,
-  targets: readonly number[] = listTargetHosts(run.scenario),
-): readonly [kind: string, releasedKind?: string] {
-  if (witness.events.some((event) => event.kind === 'requested' && event.operation.kind === 'delete'))
-    return ['a deleted key is back'];
-  const trail = findTrail(run, witness);
-  const reached = targets.filter((host) => trail && listHolders(trail, Infinity).has(host));
-  if (trail === undefined || reached.length === 0) return ['it has no trail'];
-  const loss = {
-    trail,
-    isUnreplicated: reached.length === 1 && targets.length > 1,
-    readTick: witness.events.at(-1)?.tick ?? 0,
-  };
-  return [nameLoss(run, loss, targets), nameReleasedLoss(loss)];
+export function findKindOfLoss(run: WatchedRun, witness: TraceWitness): readonly [string, string?] {
+  const [trail, targets] = [findTrail(run, witness), listTargetHosts(run.scenario)];
+  const fate = findFate(run, witness, trail, targets);
+  if (trail === undefined || fate === 'undeleted' || fate === 'unseen') return [FATES[fate]];
+  return [FATES[fate], nameReleasedLoss(trail, targets)];
 }
 
-interface Loss {
-  readonly trail: Trail;
-  /** Whether the value has only ever reached one of several hosts. */
-  readonly isUnreplicated: boolean;
-  readonly readTick: number;
+function isUnreplicated(trail: Trail, targets: readonly number[]): boolean {
+  return targets.length > 1 && targets.filter((host) => listHolders(trail, Infinity).has(host)).length === 1;
 }
 
-/** A holder is a host that had the value at the acknowledgement. Its files matter only if it has restarted. */
-function nameLoss(
+/** A holder is one of the targets that had the value at the acknowledgement. Its files matter only if it has restarted. */
+export function findFate(
   run: WatchedRun,
-  { trail, isUnreplicated, readTick }: Loss,
+  { events }: TraceWitness,
+  trail: Trail | undefined,
   targets: readonly number[],
-): string {
+): Fate {
+  if (events.some((one) => one.kind === 'requested' && one.operation.kind === 'delete')) return 'undeleted';
+  if (trail === undefined || !targets.some((host) => listHolders(trail, Infinity).has(host))) return 'unseen';
   const { call } = trail.write;
   // The witness may come from an earlier run of the same scenario.
   const reply = run.events.find(
@@ -48,31 +53,27 @@ function nameLoss(
   );
   const ackIndex = reply?.kind === 'replied' ? locateAcknowledgement(run, reply).eventIndex : Infinity;
   const holders = targets.filter((host) => listHolders(trail, ackIndex - 1).has(host));
-  if (holders.length === 0) return 'acknowledged before any host had it';
+  if (holders.length === 0) return 'unheld';
   const stops = listFaultPeriods(run.events, (node) => hostNumber(node, run.scenario.hosts.length)).filter(
-    ({ kind, from }) => (kind === 'down' || kind === 'stopped') && from.tick <= readTick,
+    ({ kind, from }) => (kind === 'down' || kind === 'stopped') && from.tick <= (events.at(-1)?.tick ?? 0),
   );
   const restarted = holders.filter((holder) =>
     stops.some(({ host, from }) => host === holder && listHolders(trail, from.eventIndex).has(holder)),
   );
-  if (restarted.length === 0)
-    return holders.length === 1 && targets.length > 1
-      ? 'its only holder kept running'
-      : 'its holders kept running';
+  if (restarted.length === 0) return holders.length === 1 && targets.length > 1 ? 'running-alone' : 'running';
   const was = (kind: Sighting['kind']): boolean =>
     trail.sightings.some((one) => one.kind === kind && restarted.includes(one.host));
-  if (was('dropped') && !was('synced')) return 'not synced before a power failure';
-  if (isUnreplicated) return 'not replicated before a restart';
-  if (!was('written'))
-    return `only in memory when ${restarted.length < holders.length ? 'some' : 'all'} holders restarted`;
-  return was('dropped') ? 'partly synced before a power failure' : 'written, but missing after a restart';
+  if (was('dropped') && !was('synced')) return 'unsynced';
+  if (isUnreplicated(trail, targets)) return 'unreplicated';
+  if (!was('written')) return restarted.length < holders.length ? 'some-in-memory' : 'in-memory';
+  return was('dropped') ? 'partly-synced' : 'written';
 }
 
 /** Users' files have these names, so nothing here may change. */
-function nameReleasedLoss({ trail, isUnreplicated }: Loss): string {
+function nameReleasedLoss(trail: Trail, targets: readonly number[]): string {
   const was = (kind: Sighting['kind']): boolean => trail.sightings.some((one) => one.kind === kind);
   if (was('dropped') && !was('synced')) return 'never synced';
-  if (isUnreplicated) return 'never replicated';
+  if (isUnreplicated(trail, targets)) return 'never replicated';
   if (!was('written')) return 'never written to a file';
   return was('dropped') ? 'only partly synced' : 'missing after it was written';
 }

@@ -14,33 +14,9 @@ import { createWording } from '../../run/create-wording.ts';
 import type { JudgedRow } from '../../run/judged-row.ts';
 import { formatKey, shortenKey } from '../accepted/failure-key.ts';
 import { blameCrashPoint } from './blame-crash-point.ts';
-import { explainLoss, type Loss } from './last-copy.ts';
+import { type CauseId, type Evidence, nameCause, SUMMARIES } from './cause-rules.ts';
+import { examineLoss } from './last-copy.ts';
 import type { Diagnosis, RecordedFailure } from './run-failure.ts';
-
-/** By the ID of the cause. The next grading reads these IDs from a file. */
-const SUMMARIES = {
-  memory: 'the data is only in memory, so it is gone when all hosts stop',
-  unsynced: 'a write is acknowledged before it is synced, so a power failure loses it',
-  'partly-synced': 'only some hosts sync a write before it is acknowledged, and a power failure loses it',
-  'file-lost': 'a write is synced, but a power failure loses the file that holds it',
-  removed: 'a file with an acknowledged write is cut, replaced or deleted, and no other copy lasts',
-  unreplicated: 'a write is acknowledged before a second host has it, and is then lost',
-  unwritten: 'an acknowledged write is not seen in any file, and is lost when its hosts restart',
-  unrestored: 'an acknowledged write reaches a file, but is missing after a restart',
-  stranded: 'an acknowledged write is missing, and a host that has it in a file does not start again',
-  dropped: 'the hosts drop or overwrite an acknowledged write while they keep running',
-  undeleted: 'a deleted key comes back',
-  clock: 'a wrong clock makes the store lose acknowledged writes',
-  full: 'a write is acknowledged while a disk is full, and is then lost',
-  'lost-disk': 'acknowledged writes do not survive the loss of a disk',
-  lost: 'an acknowledged write is lost',
-  register: 'a read does not return the latest value of its key',
-  'clock-read': 'a wrong clock makes reads stale',
-  'lost-disk-read': 'reads are stale after the loss of a disk',
-  convergence: 'the hosts end up with different values, and nothing repairs that',
-};
-
-type CauseId = keyof typeof SUMMARIES;
 
 const POWER_LOSSES: readonly CauseId[] = ['unsynced', 'partly-synced', 'file-lost'];
 const MAX_STEPS = 5;
@@ -65,15 +41,9 @@ export function diagnose(
   const faults = listFaultPeriods(events, (node) => hostNumber(node, scenario.hosts.length));
   const isLoss = checker === 'acknowledged-writes';
   const harm = findSoleHarm(run, faults);
-  const otherIds: Readonly<Record<string, CauseId>> = {
-    register: harm ? `${harm}-read` : 'register',
-    convergence: 'convergence',
-  };
-  const loss = isLoss ? nameLoss(run, witness, faults) : undefined;
-  if (loss?.id === 'stranded')
-    return { id: loss.id, summary: SUMMARIES.stranded, belongsTo: identifyRecovery(run) };
-  const id = loss ? (harm ?? loss.id) : otherIds[checker];
-  const isLikeKill = harm === 'lost-disk' && !(loss && POWER_LOSSES.includes(loss.id));
+  const loss = isLoss || (checker === 'register' && !harm) ? collectEvidence(run, witness, faults) : {};
+  const id = nameCause(checker, { ...loss, harm });
+  if (id === 'stranded') return { id, summary: SUMMARIES[id], belongsTo: identifyRecovery(run) };
   const story = isOfCluster(scenario, row) && !witness.isOfBaseline ? tellCluster(run, checker, witness) : [];
   const strong = story.filter(({ weight }) => weight === 'strong');
   // The text of a lost write already has its last read.
@@ -83,18 +53,14 @@ export function diagnose(
   const atPoint =
     isBrief || knownCauses?.includes(causeId) || id === 'memory' || id === 'unsynced'
       ? undefined
-      : blameCrashPoint(run, checker, witness, loss?.removalTick);
+      : blameCrashPoint(run, checker, witness, loss.removalTick);
   const summary = id ? SUMMARIES[id] : (witness.summary ?? witness.kind);
   return {
     id: causeId,
     ...(atPoint ? { summary: atPoint, generalSummary: summary } : { summary }),
     steps: steps.slice(-MAX_STEPS).map(({ tick, text }) => `${tick} ms: ${text}`),
-    decisiveStep: harm ? undefined : loss?.step,
-    belongsTo: isLikeKill
-      ? (loss?.id ?? checker)
-      : id === 'register'
-        ? findPowerLoss(run, witness, faults)
-        : undefined,
+    decisiveStep: isLoss && !harm ? loss.step : undefined,
+    belongsTo: findWiderCause(checker, witness, { ...loss, harm }),
     errors: witness.cause?.length || id === 'memory' ? [] : quoteErrors(run, witness, faults),
   };
 }
@@ -114,11 +80,7 @@ function identifyByKey(run: Observation, row: JudgedRow): string {
   );
 }
 
-/** These faults break stores that survive all others, so their failures are causes of their own. */
-function findSoleHarm(
-  { scenario: { acts } }: Observation,
-  faults: readonly FaultPeriod[],
-): 'clock' | 'lost-disk' | undefined {
+function findSoleHarm({ scenario: { acts } }: Observation, faults: readonly FaultPeriod[]): Evidence['harm'] {
   const harms = faults.filter((fault) => fault.kind !== 'link' || fault.cause.name !== 'latency');
   if (harms.length > 0 && harms.every(({ kind }) => kind === 'clock')) return 'clock';
   const restarts = acts.filter((act) => act.kind === 'restart');
@@ -126,7 +88,7 @@ function findSoleHarm(
   return undefined;
 }
 
-function nameLoss(run: Observation, witness: TraceWitness, faults: readonly FaultPeriod[]): Loss {
+function collectEvidence(run: Observation, witness: TraceWitness, faults: readonly FaultPeriod[]): Evidence {
   const { baseline, roundLimits } = run.scenario;
   const writeTick = witness.events[0]?.tick ?? Infinity;
   const stops = faults.filter(({ kind }) => kind === 'down' || kind === 'stopped');
@@ -134,13 +96,9 @@ function nameLoss(run: Observation, witness: TraceWitness, faults: readonly Faul
     roundLimits?.exposed.every((exposed) =>
       stops.some(({ host, from, to }) => host === exposed && from.tick <= tick && tick <= (to?.tick ?? tick)),
     );
-  const loss = explainLoss(run, witness, stops);
-  if (
+  const isWiped =
     baseline?.writesFiles === false &&
-    loss.id !== 'dropped' &&
-    stops.some(({ from }) => from.tick >= writeTick && areAllDown(from.tick))
-  )
-    return { ...loss, id: 'memory' };
+    stops.some(({ from }) => from.tick >= writeTick && areAllDown(from.tick));
   const wasFull = faults.some(
     ({ cause, from, to }) =>
       cause.kind === 'disk-changed' &&
@@ -148,20 +106,15 @@ function nameLoss(run: Observation, witness: TraceWitness, faults: readonly Faul
       from.tick <= (witness.events[1]?.tick ?? 0) &&
       writeTick < (to?.tick ?? Infinity),
   );
-  return wasFull && loss.id !== 'stranded' && !POWER_LOSSES.includes(loss.id)
-    ? { ...loss, id: 'full' }
-    : loss;
+  return { ...examineLoss(run, witness, stops), isWiped, wasFull, lags: baseline?.norm?.lags };
 }
 
-/** A loss shows only as a stale read if the final reads fail, or if the key is written again. */
-function findPowerLoss(
-  run: Observation,
-  witness: TraceWitness,
-  faults: readonly FaultPeriod[],
-): CauseId | undefined {
-  const { id, step, removalTick = Infinity } = nameLoss(run, witness, faults);
-  const isGone = step !== undefined && removalTick < (witness.events.at(-1)?.tick ?? 0);
-  return isGone && POWER_LOSSES.includes(id) ? id : undefined;
+function findWiderCause(checker: string, { events }: TraceWitness, evidence: Evidence): string | undefined {
+  const { harm, step, removalTick = Infinity, ...facts } = evidence;
+  const powerLoss = POWER_LOSSES.find((id) => id === nameCause('acknowledged-writes', facts));
+  if (harm === 'lost-disk') return powerLoss ? undefined : (nameCause(checker, facts) ?? checker);
+  // A loss shows only as a stale read if the final reads fail, or if the key is written again.
+  return checker === 'register' && step && removalTick < (events.at(-1)?.tick ?? 0) ? powerLoss : undefined;
 }
 
 /** Returns the last error that a host has printed up to the failure, and the last one between two hosts. */

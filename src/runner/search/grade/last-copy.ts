@@ -1,4 +1,4 @@
-/** Finds the step that has removed the last copy of a lost write, and names the loss by it. */
+/** Collects the facts of a lost write, and finds the step that has removed its last copy. */
 
 import { groupBy } from '../../../check/collections.ts';
 import type { TraceWitness } from '../../../check/trace/witness.ts';
@@ -6,73 +6,48 @@ import { listServerHosts, listTargetHosts } from '../../../sim/scenario/scenario
 import { findServer } from '../../../sim/trace/event.ts';
 import type { FaultPeriod } from '../../../sim/trace/fault-periods.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
-import { findKindOfLoss } from '../../explain/identity/kind-of-loss.ts';
+import { type Fate, findFate } from '../../explain/identity/kind-of-loss.ts';
 import { listRunAccesses } from '../../explain/trail/accesses.ts';
 import { isRemoval, type Sighting, type WatchedRun } from '../../explain/trail/sighting.ts';
 import { listKeepers } from '../../explain/trail/tell-trail.ts';
 import { findTrail, listHolders, locateAcknowledgement, type Trail } from '../../explain/trail/trail.ts';
 import { createWording } from '../../run/create-wording.ts';
 
-type LossId =
-  | 'unsynced'
-  | 'partly-synced'
-  | 'file-lost'
-  | 'removed'
-  | 'unreplicated'
-  | 'unwritten'
-  | 'unrestored'
-  | 'stranded'
-  | 'dropped'
-  | 'undeleted'
-  | 'memory'
-  | 'full'
-  | 'lost';
-
 export interface Loss {
-  readonly id: LossId;
+  readonly fate?: Fate;
+  /** Whether a read has missed the write before any of its hosts restarted. */
+  readonly wasMissed?: boolean;
+  /** Whether a host that does not start again has it in a file. */
+  readonly isStranded?: boolean;
+  /** What has become of its copies in files, if they bear on the loss. */
+  readonly files?: 'unsynced' | 'partly-synced' | 'kept' | 'removed' | 'dropped' | undefined;
   readonly step?: string | undefined;
   /** When a file has last lost the write. */
   readonly removalTick?: number | undefined;
 }
 
-/** By the kind of loss, which is a fixed part of the failure's key. */
-const LOSSES: Readonly<Record<string, LossId>> = {
-  'not synced before a power failure': 'unsynced',
-  'partly synced before a power failure': 'unsynced',
-  'not replicated before a restart': 'unreplicated',
-  'its only holder kept running': 'unreplicated',
-  'only in memory when all holders restarted': 'unwritten',
-  'only in memory when some holders restarted': 'unwritten',
-  'written, but missing after a restart': 'unrestored',
-  'its holders kept running': 'dropped',
-  'a deleted key is back': 'undeleted',
-};
-
-export function explainLoss(run: WatchedRun, witness: TraceWitness, stops: readonly FaultPeriod[]): Loss {
+export function examineLoss(run: WatchedRun, witness: TraceWitness, stops: readonly FaultPeriod[]): Loss {
   const trail = findTrail(run, witness);
   const ackIndex = trail?.write.reply ? locateAcknowledgement(run, trail.write.reply).eventIndex : Infinity;
-  const hosts = trail && listStoringHosts(run, trail, ackIndex);
-  const id = LOSSES[findKindOfLoss(run, witness, hosts)[0]] ?? 'lost';
-  if (trail === undefined || hosts === undefined || id === 'undeleted') return { id };
+  const hosts = trail ? listStoringHosts(run, trail, ackIndex) : [];
+  const fate = findFate(run, witness, trail, hosts);
+  if (trail === undefined || fate === 'undeleted') return { fate };
   const restarts = stops.filter(
     ({ host = 0, from }) => hosts.includes(host) && listHolders(trail, from.eventIndex).has(host),
   );
-  const miss =
-    (id === 'unwritten' || id === 'unrestored') && tellEarlyMiss(run, trail, restarts[0]?.from.tick ?? 0);
-  if (miss) return { id: run.scenario.baseline?.norm?.lags ? 'lost' : 'dropped', step: miss };
+  const blamesRestart = fate === 'in-memory' || fate === 'some-in-memory' || fate === 'written';
+  const miss = blamesRestart && tellEarlyMiss(run, trail, restarts[0]?.from.tick ?? 0);
+  if (miss) return { wasMissed: true, step: miss };
   const down = run.events.flatMap((event) => (event.kind === 'recovery-ended' ? event.down : []));
   const keepers = listKeepers(trail.sightings).filter((host) => hosts.includes(host));
   if (down.some((node) => keepers.includes(hostNumber(node, run.scenario.hosts.length))))
-    return { id: 'stranded' };
-  const files = withoutLeftovers(trail, ackIndex);
+    return { isStranded: true };
   if (listHosts(trail.sightings, 'written').length === 0)
-    return { id, step: tellLastRestart(run, trail, hosts, restarts) };
-  const name = nameByFiles(id, files, ackIndex);
-  return {
-    id: name,
-    step: (name === 'unrestored' ? tellKeepers : tellLastRemoval)(run, files),
-    removalTick: files.sightings.findLast(isRemoval)?.tick,
-  };
+    return { fate, step: tellLastRestart(run, trail, hosts, restarts) };
+  const copies = withoutLeftovers(trail, ackIndex);
+  const files = examineFiles(fate, copies, ackIndex);
+  const step = (files === 'kept' ? tellKeepers : tellLastRemoval)(run, copies);
+  return { fate, files, step, removalTick: copies.sightings.findLast(isRemoval)?.tick };
 }
 
 /** A power failure that undoes a rename leaves the file under its temporary name, and removing it there does no further harm. */
@@ -106,19 +81,19 @@ function listStoringHosts({ scenario }: WatchedRun, trail: Trail, ackIndex: numb
     : targets;
 }
 
-function nameByFiles(id: LossId, { sightings }: Trail, ackIndex: number): LossId {
-  const isOfFiles =
-    id === 'unreplicated' ? isDroppedDespiteSync(sightings) : id === 'unsynced' || id === 'unrestored';
-  if (!isOfFiles) return id;
+function examineFiles(fate: Fate, { sightings }: Trail, ackIndex: number): Loss['files'] {
+  const lacksSync = fate === 'unsynced' || fate === 'partly-synced';
+  const isAlone = fate === 'unreplicated' || fate === 'running-alone';
+  if (!(isAlone ? isDroppedDespiteSync(sightings) : lacksSync || fate === 'written')) return undefined;
   const syncs = sightings.filter(({ kind }) => kind === 'synced');
   const dropping = listHosts(sightings, 'dropped');
-  if (id === 'unsynced' && dropping.some((host) => syncs.every((sync) => sync.host !== host)))
-    return syncs.some(({ eventIndex }) => eventIndex < ackIndex) ? 'partly-synced' : id;
+  if (lacksSync && dropping.some((host) => syncs.every((sync) => sync.host !== host)))
+    return syncs.some(({ eventIndex }) => eventIndex < ackIndex) ? 'partly-synced' : 'unsynced';
   const keepers = listKeepers(sightings);
-  if (keepers.length > 0 && dropping.every((host) => keepers.includes(host))) return 'unrestored';
+  if (keepers.length > 0 && dropping.every((host) => keepers.includes(host))) return 'kept';
   return keepers.length === 0 && listHosts(sightings, 'truncated', 'replaced', 'deleted').length > 0
     ? 'removed'
-    : 'file-lost';
+    : 'dropped';
 }
 
 /** More replicas would not help against this, since one power failure can hit all of them. */
