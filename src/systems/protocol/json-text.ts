@@ -4,23 +4,28 @@ import { getClassName } from '../sandbox/globals/format-value.ts';
 /** Serializes what a protocol sends or saves. Throws if JSON would change it, as with a `Map` or `NaN`. */
 export function stringify(value: unknown): string {
   // Despite its type, `JSON.stringify` returns undefined for `undefined`.
-  const text = JSON.stringify(value, isFlatRecord(value) ? undefined : checkMember) as string | undefined;
+  const text = JSON.stringify(value, isPlain(value) ? undefined : checkMember) as string | undefined;
   if (text === undefined)
     throw new CustomProtocolError('a message or entry is undefined; allowed: a JSON value');
   return text;
 }
 
-/** Whether the value is a plain object of strings, finite numbers and booleans, and so needs no replacer. */
-function isFlatRecord(value: unknown): boolean {
-  if (typeof value !== 'object' || value === null || Object.getPrototypeOf(value) !== Object.prototype)
-    return false;
-  return Object.values(value).every(
-    (member) =>
-      member === undefined ||
-      typeof member === 'string' ||
-      typeof member === 'boolean' ||
-      Number.isFinite(member),
-  );
+/** Anything deeper, such as a cycle, is left to `JSON.stringify`. */
+const MAX_PLAIN_DEPTH = 8;
+
+/** Whether the value surely needs no replacer, with which a gossiping node spends a third of its time. */
+function isPlain(value: unknown, depth = 0): boolean {
+  if (typeof value !== 'object')
+    return (
+      value === undefined || typeof value === 'string' || typeof value === 'boolean' || Number.isFinite(value)
+    );
+  if (value === null) return true;
+  if (depth === MAX_PLAIN_DEPTH || 'toJSON' in value) return false;
+  const members = Array.isArray(value) ? value : getClassName(value) === 'Object' && Object.values(value);
+  if (members === false) return false;
+  for (let index = 0; index < members.length; index += 1)
+    if (!isPlain(members[index], depth + 1)) return false;
+  return true;
 }
 
 /** A `JSON.stringify` replacer that throws for values that JSON cannot represent. */
