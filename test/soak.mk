@@ -17,6 +17,8 @@ soak-swarm/%: testcases/swarm/%.yaml Application
 	@$(sweep)
 soak-regression/%: testcases/regression/%.yaml Application
 	@$(sweep)
+soak-own-node: $(soaking)
+	@$(call soak-tests,60m,store/own/verdicts.slow)
 soak-findings: $(soaking)
 	@$(call soak-tests,60m,systems/servers/findings)
 soak-rounds: $(soaking)

@@ -20,7 +20,7 @@ dist/.packed: dist/.package
 
 dist/.lint: .biome.json dist/.page-types $(shell find test testcases -mindepth 1)
 	@$(bin)/biome check --error-on-warnings
-	@$(call tsc,-p testcases/protocols)
+	@$(call tsc,-p testcases)
 	@mkdir -p dist && touch $@
 
 # An emulated Arm machine, whose disk is built once. test/arm64/README.md lists what this needs.

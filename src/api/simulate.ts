@@ -26,6 +26,7 @@ export interface SimulateOptions
     | 'seed'
     | 'faults'
     | 'grading'
+    | 'checkState'
     | 'maelstrom'
     | 'race'
     | 'recovery'

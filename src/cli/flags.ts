@@ -66,6 +66,7 @@ export const snapshotFlag = {
 export const coverageFlag = switchFlag('report the code of services that never ran');
 
 export const lossFlag = textFlag('share of messages to lose in a .conf, like 0.1');
+export const protocolFlag = textFlag('file of your own node, in place of the store');
 export const setFlag = textFlag('change a setting of the store: NAME=VALUE');
 
 /** The default for `--out`, the output folder of runs. */

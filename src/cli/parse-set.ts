@@ -1,6 +1,7 @@
 /** Splits the flags `--set NAME=VALUE,…`. Names and values are checked when the testcase is loaded. */
 
 import { badUsage } from '../base/os/user-error.ts';
+import { locateTestcase } from '../runner/open/examples.ts';
 import type { StatedValues, Variation } from '../runner/run/variation.ts';
 
 /** A longer table cannot be read, and its chart even less. */
@@ -28,14 +29,24 @@ export function parseSetFlags(flags: SetFlags): StatedValues | undefined {
 }
 
 /** Parses the flags of a command that makes one run. */
-export function parseVariation(loss: string | undefined, flags: SetFlags): Variation {
+export function parseVariation(
+  loss: string | undefined,
+  flags: SetFlags,
+  protocol: string | undefined,
+): Variation {
   const set = parseSetFlags(flags);
   for (const [name, text] of Object.entries(set ?? {}))
     if (text.includes(','))
       throw badUsage(
         `--set ${name}=${text} has several values; give one, or compare them with the command sweep`,
       );
-  return { loss, set };
+  return { loss, set, protocol: parseProtocolFlag(protocol) };
+}
+
+/** Like a testcase, the file may be one of the examples. */
+export function parseProtocolFlag(file: string | undefined): string | undefined {
+  if (file === '') throw badUsage('--protocol needs the file of a node, such as my-node.ts');
+  return file && locateTestcase(file);
 }
 
 /** Lists all combinations of the values. The first name changes most slowly. */

@@ -53,9 +53,9 @@ async function selectTestcase(file: string, seed: number | undefined) {
 /** Runs a bundled testcase, or reruns the current one with a different seed. */
 async function openTestcase(file: string, seed?: number) {
   // The text of the open testcase wins, since it may come from a link or a dropped file.
-  const shownText = player.request.value?.file === file ? player.request.value.text : undefined;
-  const text = shownText ?? (await import('./testcases/bundled-testcases.ts')).testcases.get(file);
-  if (text !== undefined) await player.open({ file, text, seed, changes: [] });
+  const shown = player.request.value?.file === file ? player.request.value : undefined;
+  const text = shown?.text ?? (await import('./testcases/bundled-testcases.ts')).testcases.get(file);
+  if (text !== undefined) await player.open({ file, text, protocol: shown?.protocol, seed, changes: [] });
 }
 </script>
 

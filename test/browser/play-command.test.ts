@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { ExecutionContext } from 'ava';
@@ -8,7 +8,8 @@ import test from 'ava';
 import { formatFragment } from '../../src/cli/play/link.ts';
 import { application, temporaryFolder, testcases } from '../cli/application.ts';
 import { follow } from '../cli/follow.ts';
-import { inBrowser, open, openAt } from './page.ts';
+import { editReference, OTHER_HASH, writeNode } from '../store/own/edited-node.ts';
+import { inBrowser, open, openAt, timeIs } from './page.ts';
 
 /** Starts the command. @returns its process, and the address that it prints */
 async function play(
@@ -124,3 +125,41 @@ inBrowser('a link to a custom protocol that is not served says how to run it', a
   t.pass();
   await page.close();
 });
+
+inBrowser(
+  'the player shows what an own node names and holds, and a reload runs its edited code',
+  async (t) => {
+    const file = writeNode(t, OTHER_HASH);
+    const words = [join(testcases, 'read.conf'), '--protocol', file, '--set', 'gossipFanout=4'];
+    const folder = temporaryFolder(t);
+    const { stdout } = await follow(words, folder);
+    const log = readFileSync(join(folder, 'dbg.log'), 'utf8');
+    const holders = [...log.matchAll(/^ (\d+)\..* server: create .*key=0FsU9/gm)]
+      .map(([, id]) => `n${id}`)
+      .sort();
+    t.notDeepEqual(holders, ['n2', 'n5', 'n8'], 'the built-in ring has other replicas');
+    const { page, complaints } = await openAt((await play(t, ...words))[1]);
+    await page.locator('[data-story]').waitFor();
+    t.true(stdout.includes(await page.locator('[data-digest]').innerText()));
+    await timeIs(page, 160);
+    await page.locator('[data-tab="key"]').click();
+    await page.locator('.key .replica').nth(2).waitFor();
+    t.deepEqual((await page.locator('.key .replica').allInnerTexts()).join().match(/n\d+/g)?.sort(), holders);
+    await page
+      .locator(`[data-node="${holders[0]?.slice(1)}"].replica`)
+      .first()
+      .click();
+    await page.getByRole('menuitem', { name: 'Show its membership table' }).click();
+    await page.locator('[data-detail] button', { hasText: '0FsU9' }).waitFor();
+    t.is(await page.locator('[data-member]').count(), 10);
+
+    writeFileSync(file, editReference([['this.count += 1;', 'null.x;']]));
+    await page.reload();
+    t.regex(await page.getByRole('alert').innerText(), /tick 100.*node\.ts:\d+/);
+    writeFileSync(file, editReference([['stabilizer.tick();', '']]));
+    await page.reload();
+    t.regex(await page.locator('[data-facts]').innerText(), /NOT restored/);
+    t.deepEqual(complaints, []);
+    await page.close();
+  },
+);

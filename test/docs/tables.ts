@@ -28,6 +28,8 @@ const TABLES: Readonly<Record<string, () => string>> = {
   'controller-routes': controllerTable,
   'node-door': () => memberTable('src/sim/scenario/protocol.ts', 'NodeContext'),
   'protocol-handlers': () => memberTable('src/sim/scenario/protocol.ts', 'Handlers'),
+  'store-context': () => memberTable('src/sim/scenario/protocol.ts', 'StoreContext'),
+  'store-handlers': () => memberTable('src/sim/scenario/protocol.ts', 'StoreHandlers'),
   'client-options': () => memberTable('src/store/client/options.ts', 'ClientOptions'),
   'run-options': () => memberTable('src/api/run.ts', 'RunOptions'),
   'run-result': () => memberTable('src/api/result.ts', 'RunResult'),

@@ -38,7 +38,6 @@ export const RUNNER_FILES_THAT_IMPORT_STORE: readonly string[] = [
   'open/parse/testcase.ts',
   'open/run-plan.ts',
   'report/recording/played-run.ts',
-  'report/recording/stored-records.ts',
   'run/checker-input.ts',
   'run/checker-table.ts',
   'run/event-kinds.ts',

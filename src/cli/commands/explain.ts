@@ -1,6 +1,14 @@
 import { parseDuration, parseInteger } from '../../base/os/parse-number.ts';
 import { badUsage } from '../../base/os/user-error.ts';
-import { defineCommand, formatExamples, lossFlag, setFlag, snapshotFlag, textFlag } from '../flags.ts';
+import {
+  defineCommand,
+  formatExamples,
+  lossFlag,
+  protocolFlag,
+  setFlag,
+  snapshotFlag,
+  textFlag,
+} from '../flags.ts';
 import { parseSeed } from '../parse-number.ts';
 import { parseVariation } from '../parse-set.ts';
 
@@ -17,6 +25,7 @@ export const explainCommand = defineCommand({
     parser
       .positional('run', { type: 'string', describe: 'folder of a run, or a testcase file' })
       .option('seed', textFlag('random seed', 'seed of the run or testcase'))
+      .option('protocol', protocolFlag)
       .option('loss', lossFlag)
       .option('set', setFlag)
       .option('checker', textFlag('checker whose verdict to explain', 'the first that fails'))
@@ -33,12 +42,12 @@ export const explainCommand = defineCommand({
           ['explain out/read/7 --futures 500', 'estimate more precisely when it became inevitable'],
         ),
       ),
-  run: async ({ run, seed, loss, set, checker, futures, time, report, color }) => {
+  run: async ({ run, seed, loss, set, protocol, checker, futures, time, report, color }) => {
     if (run === undefined) throw badUsage('missing argument: the folder of a run, or a testcase file');
     const { explain } = await import('../explain/explain.ts');
     return explain({
       target: run,
-      ...parseVariation(loss, set),
+      ...parseVariation(loss, set, protocol),
       seed: seed === undefined ? undefined : parseSeed(seed),
       checker,
       futureCount: futures === undefined ? undefined : parseInteger(futures, '--futures', 0, MAX_FUTURES),

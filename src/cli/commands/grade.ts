@@ -7,6 +7,7 @@ import {
   coverageFlag,
   DEFAULT_OUT,
   defineCommand,
+  protocolFlag,
   snapshotFlag,
   switchFlag,
   textFlag,
@@ -14,6 +15,7 @@ import {
 } from '../flags.ts';
 import { warn } from '../output.ts';
 import { parseSeed, parseWorkerCount } from '../parse-number.ts';
+import { parseProtocolFlag } from '../parse-set.ts';
 
 const DEFAULT_SEEDS = '100';
 
@@ -38,6 +40,7 @@ export const gradeCommand = defineCommand({
           `"${DEFAULT_SEEDS}"`,
         ),
       )
+      .option('protocol', protocolFlag)
       .option('time', textFlag('stores: time for each, unless --seeds is given', 'the whole table, or 1m'))
       .option('rows', textFlag('stores: names of rows, separated by commas, or promised', 'all rows'))
       .option('workers', textFlag('stores: number of worker processes', 'one per core'))
@@ -60,10 +63,11 @@ export const gradeCommand = defineCommand({
       .example('$0 grade --log class --csv', 'grade the logs of a class'),
   run: async ({ testcases = [], seeds, from, out, json, csv, color, ...flags }) => {
     const { log, as, nodes, strict, time, rows, workers, queue, accepted } = flags;
+    const protocol = parseProtocolFlag(flags.protocol);
     const seedOptions = parseSeedFlags(seeds ?? DEFAULT_SEEDS, from);
     const { findStores } = await import('../../runner/open/stores.ts');
     const prefersStores = [time, rows, workers, queue, accepted, csv].some(Boolean);
-    const stores = log === undefined ? findStores(testcases, warn, { prefersStores }) : [];
+    const stores = (log ?? protocol) === undefined ? findStores(testcases, warn, { prefersStores }) : [];
     if (stores.length > 0) {
       rejectFlags({ as, nodes, strict }, '--log');
       const { printStoreGrades } = await import('../grade/grade-stores.ts');
@@ -82,6 +86,7 @@ export const gradeCommand = defineCommand({
     }
     rejectFlags({ time, rows, workers, queue, accepted }, 'the scenario of a store');
     if (log !== undefined) {
+      rejectFlags({ protocol }, 'testcases, and not with --log');
       if (testcases.length > 0) throw badUsage('--log grades logs; give no testcases with it');
       const format = chooseFormat({ json, csv });
       const { gradeSubmissions } = await import('../grade/grade-submissions.ts');
@@ -89,7 +94,7 @@ export const gradeCommand = defineCommand({
     }
     rejectFlags({ as, nodes, csv, strict }, '--log');
     const { grade } = await import('../grade/grade.ts');
-    return grade({ paths: testcases, ...seedOptions, outFolder: out, json, color });
+    return grade({ paths: testcases, protocol, ...seedOptions, outFolder: out, json, color });
   },
 });
 

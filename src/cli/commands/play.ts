@@ -1,5 +1,13 @@
 import { parseInteger } from '../../base/os/parse-number.ts';
-import { defineCommand, formatExamples, lossFlag, setFlag, textFlag, textFlagWithDefault } from '../flags.ts';
+import {
+  defineCommand,
+  formatExamples,
+  lossFlag,
+  protocolFlag,
+  setFlag,
+  textFlag,
+  textFlagWithDefault,
+} from '../flags.ts';
 import { parseSeed } from '../parse-number.ts';
 import { parseVariation } from '../parse-set.ts';
 import { parseChanges } from '../play/parse-changes.ts';
@@ -14,6 +22,7 @@ export const playCommand = defineCommand({
     parser
       .positional('run', { type: 'string', describe: 'testcase file, or folder of a run' })
       .option('seed', textFlag('random seed', 'seed of the run or testcase'))
+      .option('protocol', protocolFlag)
       .option('loss', lossFlag)
       .option('set', setFlag)
       .option('change', textFlag('fault to add to the run, as JSON, or a list of them'))
@@ -25,10 +34,10 @@ export const playCommand = defineCommand({
           ['play out/read/1', 'watch a saved run, and check that it reproduces'],
         ),
       ),
-  run: async ({ run, seed, loss, set, change, port }) => {
+  run: async ({ run, seed, loss, set, protocol, change, port }) => {
     const options = {
       target: run,
-      ...parseVariation(loss, set),
+      ...parseVariation(loss, set, protocol),
       seed: seed === undefined ? undefined : parseSeed(seed),
       changes: change === undefined ? [] : parseChanges(change),
       port: parseInteger(port, '--port', 0, MAX_PORT),

@@ -1,6 +1,14 @@
 import { parseInteger } from '../../base/os/parse-number.ts';
 import { badUsage } from '../../base/os/user-error.ts';
-import { defineCommand, formatExamples, lossFlag, setFlag, textFlag, textFlagWithDefault } from '../flags.ts';
+import {
+  defineCommand,
+  formatExamples,
+  lossFlag,
+  protocolFlag,
+  setFlag,
+  textFlag,
+  textFlagWithDefault,
+} from '../flags.ts';
 import { parseSeed } from '../parse-number.ts';
 import { parseVariation } from '../parse-set.ts';
 
@@ -17,6 +25,7 @@ export const replayCommand = defineCommand({
         describe: 'folder of a run, testcase file, or flight record (.rec)',
       })
       .option('seed', textFlag('random seed', 'seed of the run or testcase'))
+      .option('protocol', protocolFlag)
       .option('loss', lossFlag)
       .option('set', setFlag)
       .option('from', textFlagWithDefault('first tick to show', '0'))
@@ -36,14 +45,30 @@ export const replayCommand = defineCommand({
           ['replay n3.1.rec --node n3', 'replay what a real node recorded'],
         ),
       ),
-  run: async ({ run, seed, loss, set, from, until, node, kind, key, color, step, checker, exec, save }) => {
+  run: async ({
+    run,
+    seed,
+    loss,
+    set,
+    protocol,
+    from,
+    until,
+    node,
+    kind,
+    key,
+    color,
+    step,
+    checker,
+    exec,
+    save,
+  }) => {
     if (run === undefined)
       throw badUsage('missing argument: the folder of a run, a testcase file, or a flight record');
     const parseTick = (text: string, flag: string) => parseInteger(text, flag, 0, Number.MAX_SAFE_INTEGER);
     const { replay } = await import('../replay/replay.ts');
     return replay({
       target: run,
-      ...parseVariation(loss, set),
+      ...parseVariation(loss, set, protocol),
       seed: seed === undefined ? undefined : parseSeed(seed),
       from: parseTick(from, '--from'),
       until: until === undefined ? undefined : parseTick(until, '--until'),

@@ -6,6 +6,7 @@ import {
   defineCommand,
   formatExamples,
   lossFlag,
+  protocolFlag,
   setFlag,
   snapshotFlag,
   switchFlag,
@@ -27,6 +28,7 @@ export const runCommand = defineCommand({
         describe: 'testcase files, or folders of them',
       })
       .option('seed', textFlag('random seed, 0 to 2^53 - 1', `the file's or ${DEFAULT_SEED}`))
+      .option('protocol', protocolFlag)
       .option('loss', lossFlag)
       .option('set', setFlag)
       .option('out', textFlagWithDefault('folder to hold <testcase>/<seed>/', DEFAULT_OUT))
@@ -36,20 +38,21 @@ export const runCommand = defineCommand({
       .option('snapshot', snapshotFlag)
       .option('live', switchFlag('compare with real processes'))
       .epilogue(formatExamples(['testcases/read.conf', 'run one testcase, or all in a folder'])),
-  run: async ({ testcases = [], seed, loss, set, out, quiet, trace, report, live, color }) => {
+  run: async ({ testcases = [], seed, loss, set, protocol, out, quiet, trace, report, live, color }) => {
     if (testcases.length === 0)
       throw badUsage(`missing argument: testcase files, or folders of them\n${formatFirstSteps()}`);
     const seedNumber = seed === undefined ? undefined : parseSeed(seed);
     if (live) {
       if (loss !== undefined) throw badUsage('--loss is for simulated runs; leave out --live');
       if (set !== undefined) throw badUsage('--set is for simulated runs; leave out --live');
+      if (protocol !== undefined) throw badUsage('--protocol is for simulated runs; leave out --live');
       const { tortureAll } = await import('../torture/torture.ts');
       return tortureAll(testcases, { seed: seedNumber, outFolder: out, color });
     }
     const { run } = await import('../run/run.ts');
     return run({
       paths: testcases,
-      ...parseVariation(loss, set),
+      ...parseVariation(loss, set, protocol),
       seed: seedNumber,
       outFolder: out,
       quiet,

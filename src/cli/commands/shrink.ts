@@ -5,6 +5,7 @@ import {
   defineCommand,
   formatExamples,
   lossFlag,
+  protocolFlag,
   setFlag,
   snapshotFlag,
   textFlag,
@@ -23,6 +24,7 @@ export const shrinkCommand = defineCommand({
     parser
       .positional('run', { type: 'string', describe: 'folder of a run that failed, or a testcase file' })
       .option('seed', textFlag('random seed of the failing run', 'seed of the run or testcase'))
+      .option('protocol', protocolFlag)
       .option('loss', lossFlag)
       .option('set', setFlag)
       .option('out', textFlag('file to write', 'in testcases/regression/'))
@@ -39,14 +41,14 @@ export const shrinkCommand = defineCommand({
           ['shrink storm.yaml --seed 17 --out small.yaml', 'do the same for a testcase and a seed'],
         ),
       ),
-  run: async ({ run, seed, loss, set, out, checker, runs, time }) => {
+  run: async ({ run, seed, loss, set, protocol, out, checker, runs, time }) => {
     if (run === undefined) throw badUsage('missing argument: the folder of a run, or a testcase file');
     if (checker !== undefined && !CHECKER_NAMES.some((checkerName) => checkerName === checker))
       throw badUsage(`--checker is '${checker}'; allowed: ${CHECKER_NAMES.join(', ')}`);
     const { runShrinkCommand } = await import('../shrink/shrink.ts');
     return runShrinkCommand({
       target: run,
-      ...parseVariation(loss, set),
+      ...parseVariation(loss, set, protocol),
       outFile: out,
       checker,
       seed: seed === undefined ? undefined : parseSeed(seed),

@@ -9,13 +9,14 @@ import {
   defineCommand,
   formatExamples,
   lossFlag,
+  protocolFlag,
   snapshotFlag,
   switchFlag,
   textFlag,
   textFlagWithDefault,
 } from '../flags.ts';
 import { parseWorkerCount } from '../parse-number.ts';
-import { parseSetFlags } from '../parse-set.ts';
+import { parseProtocolFlag, parseSetFlags } from '../parse-set.ts';
 
 /** The `sweep` command: runs testcases under many seeds, on all cores or on several machines. */
 export const sweepCommand = defineCommand({
@@ -33,8 +34,9 @@ export const sweepCommand = defineCommand({
         textFlag('range of seeds like 1..1000, or a count', '1..1000, or unlimited with --time'),
       )
       .option('workers', textFlag('number of worker processes', 'one per core'))
+      .option('protocol', protocolFlag)
       .option('loss', lossFlag)
-      .option('set', textFlag('compare values of a setting of the store, nodes or loss: NAME=VALUE,…'))
+      .option('set', textFlag('compare values of a setting, nodes, loss or latency: NAME=VALUE,…'))
       .option('queue', textFlag('URL of Redis, redis://host:6379, to share the work with other machines'))
       .option('time', textFlag('time limit, such as 90s, 10m or 8h'))
       .option('patience', textFlagWithDefault('timeout of a single run', DEFAULT_RUN_TIMEOUT))
@@ -73,6 +75,7 @@ export const sweepCommand = defineCommand({
     const options = {
       ...flags,
       set: parseSetFlags(flags.set),
+      protocol: parseProtocolFlag(flags.protocol),
       paths: testcases,
       seeds: seeds === undefined ? undefined : parseSeedRange(seeds),
       queueUrl: queue === undefined ? undefined : checkQueueUrl(queue),

@@ -2,7 +2,7 @@ import { parseInteger } from '../../base/os/parse-number.ts';
 import { badUsage } from '../../base/os/user-error.ts';
 import { locateTestcase } from '../../runner/open/examples.ts';
 import { DEFAULT_SEED } from '../../runner/open/parse/testcase.ts';
-import { defineCommand, formatExamples, lossFlag, setFlag, textFlag } from '../flags.ts';
+import { defineCommand, formatExamples, lossFlag, protocolFlag, setFlag, textFlag } from '../flags.ts';
 import { parseSeed } from '../parse-number.ts';
 import { parseVariation } from '../parse-set.ts';
 
@@ -14,16 +14,17 @@ export const verifyCommand = defineCommand({
     parser
       .positional('testcase', { type: 'string', describe: 'testcase file' })
       .option('seed', textFlag('random seed', `seed of the testcase, or ${DEFAULT_SEED}`))
+      .option('protocol', protocolFlag)
       .option('loss', lossFlag)
       .option('set', setFlag)
       .epilogue(
         formatExamples(['verify testcases/read.conf --seed 7', 'show that a run can be reproduced exactly']),
       ),
-  run: async ({ testcase, seed, loss, set, color }) => {
+  run: async ({ testcase, seed, loss, set, protocol, color }) => {
     if (testcase === undefined) throw badUsage('missing argument: a testcase file');
     const seedNumber = seed === undefined ? undefined : parseSeed(seed);
     const { verify } = await import('../verify/verify.ts');
-    return verify(locateTestcase(testcase), seedNumber, color, parseVariation(loss, set));
+    return verify(locateTestcase(testcase), seedNumber, color, parseVariation(loss, set, protocol));
   },
 });
 
@@ -38,6 +39,7 @@ export const observeRunCommand = defineCommand({
     parser
       .positional('testcase', { type: 'string', describe: 'testcase file' })
       .option('seed', { type: 'string', demandOption: true, describe: 'random seed' })
+      .option('protocol', protocolFlag)
       .option('loss', lossFlag)
       .option('set', setFlag)
       .option('from', { type: 'string', describe: 'number of events to skip' })
@@ -45,7 +47,7 @@ export const observeRunCommand = defineCommand({
       .epilogue(
         formatExamples(['witness testcases/read.conf --seed 7', 'print the digests of a run as JSON']),
       ),
-  run: async ({ testcase, seed, loss, set, from, to }) => {
+  run: async ({ testcase, seed, loss, set, protocol, from, to }) => {
     if (testcase === undefined) throw badUsage('missing argument: a testcase file');
     const { printObservedRun } = await import('../verify/observe-run.ts');
     const parseEventIndex = (text: string, flag: string) =>
@@ -54,6 +56,6 @@ export const observeRunCommand = defineCommand({
       from === undefined || to === undefined
         ? undefined
         : { from: parseEventIndex(from, '--from'), to: parseEventIndex(to, '--to') };
-    return printObservedRun(testcase, parseSeed(seed), eventRange, parseVariation(loss, set));
+    return printObservedRun(testcase, parseSeed(seed), eventRange, parseVariation(loss, set, protocol));
   },
 });

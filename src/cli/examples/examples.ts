@@ -24,7 +24,7 @@ export async function listOrCopyExamples({ names, destinationFolder }: ExamplesO
   // This also rejects unknown names before anything is copied.
   const paths = names.map(requireExample);
   if (destinationFolder !== undefined) copyExamples(paths.length > 0 ? paths : ['.'], destinationFolder);
-  else if (paths.length > 0) printTitles(paths.flatMap(listExamplesAt));
+  else if (paths.length > 0) for (const path of paths) printExamplesAt(path);
   else printOverview(listExamples());
   return EXIT.ok;
 }
@@ -32,7 +32,7 @@ export async function listOrCopyExamples({ names, destinationFolder }: ExamplesO
 /** Returns the path of the example or folder that `name` stands for, or throws a `UserError`. */
 function requireExample(name: string): string {
   const path = findExample(name);
-  if (path !== undefined && listExamplesAt(path).length > 0) return path;
+  if (path !== undefined && listFilesToCopy(path).length > 0) return path;
   throw badInput(`${name}: no such example; 'examples' without a name lists their folders`);
 }
 
@@ -40,6 +40,13 @@ function listExamplesAt(path: string): readonly string[] {
   return listExamples().filter(
     (example) => path === '' || example === path || example.startsWith(`${path}/`),
   );
+}
+
+/** A folder without scenarios, such as that of the reference node, has only source files. */
+function printExamplesAt(path: string): void {
+  const examples = listExamplesAt(path);
+  if (examples.length > 0) printTitles(examples);
+  else out.lines(listFilesToCopy(path));
 }
 
 function printOverview(paths: readonly string[]): void {

@@ -213,11 +213,12 @@ function recordSmallestRun(
 
 /** Calls `record`. If the user's code throws, prints the events before that and rethrows. */
 function printErrors(
-  { scenario, file, name }: OpenedRun,
+  opened: OpenedRun,
   folder: string,
   paint: Paint,
   record: () => RunToExplain,
 ): RunToExplain {
+  const { scenario, file, name } = opened;
   try {
     return record();
   } catch (error) {
@@ -226,7 +227,7 @@ function printErrors(
     const subject = runsServices(scenario) ? 'a service' : 'the protocol';
     out.line(`  ${subject} throws an error, which ends the run; the last events that led to it:`);
     out.lines(formatLeadUp(scenario, MAX_EVENTS_BEFORE_ERROR, paint));
-    out.line(`  ${paint.faint('all events')}  ${formatRunCommand(file, scenario.seed, 'replay')}`);
+    out.line(`  ${paint.faint('all events')}  ${formatRunCommand(opened, scenario.seed, 'replay')}`);
     if (runsServices(scenario)) {
       const command = formatRunCommand(file, scenario.seed, 'explain');
       out.line(`  ${paint.faint('report')}  ${runAndWriteReport({ name, file }, scenario, folder, command)}`);

@@ -1,6 +1,8 @@
 import { join } from 'node:path';
 import { must } from '../../base/lib/assert.ts';
+import { catchError } from '../../base/lib/attempt.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
+import { badInput, badUsage } from '../../base/os/user-error.ts';
 import { isMissed } from '../../check/points-table.ts';
 import { EXAMPLES_FOLDER, relativeToCwd } from '../../runner/open/examples.ts';
 import { InternalError } from '../../runner/open/internal-error.ts';
@@ -12,6 +14,7 @@ import type { Testcase } from '../../runner/open/testcase.ts';
 import { formatGrades, type Grade } from '../../runner/report/terminal/grade.ts';
 import { gradeRun } from '../../runner/run/judge-run.ts';
 import { getPointsVerdict } from '../../runner/run/verdict.ts';
+import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 import { err, out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { ProgressLine } from '../progress-line.ts';
@@ -19,6 +22,8 @@ import { ProgressLine } from '../progress-line.ts';
 export interface GradeOptions {
   /** Testcase files and folders. If empty, the bundled testcases are graded. */
   readonly paths: readonly string[];
+  /** The file of an own node. */
+  readonly protocol?: string | undefined;
   readonly firstSeed: number;
   /** Number of consecutive seeds, starting at `firstSeed`. */
   readonly seedCount: number;
@@ -33,7 +38,10 @@ export interface GradeOptions {
  */
 export async function grade(options: GradeOptions): Promise<ExitStatus> {
   const paths = options.paths.length > 0 ? options.paths : [relativeToCwd(EXAMPLES_FOLDER)];
-  const testcases = loadTestcases(paths, CLASSIC_EXTENSIONS);
+  const testcases = loadTestcases(paths, CLASSIC_EXTENSIONS, { protocol: options.protocol });
+  const ungraded = testcases.find(({ build, seed }) => build(seed).grading === undefined);
+  if (ungraded !== undefined)
+    throw badUsage(`${ungraded.file} has no points; to run it under many seeds, use sweep`);
   const paint = await choosePaint(options.color);
   const { firstSeed, seedCount } = options;
   const progress = new ProgressLine(testcases.length * seedCount);
@@ -59,8 +67,11 @@ function gradeTestcase(testcase: Testcase, options: GradeOptions, progress: Prog
   let passedCount = 0;
   let worst: Grade['worst'] | undefined;
   for (let seed = options.firstSeed; seed < options.firstSeed + options.seedCount; seed += 1) {
-    const command = formatRunCommand(testcase.file, seed);
-    const run = InternalError.guard(command, () => gradeRun(testcase.build(seed)));
+    const command = formatRunCommand(testcase, seed);
+    const run = InternalError.guard(command, () =>
+      catchError(CustomProtocolError, () => gradeRun(testcase.build(seed))),
+    );
+    if (run instanceof Error) throw badInput(`${run.message}\nto reproduce it: ${command}`);
     const points = must(run.points, 'points of a classic testcase');
     // Criteria that were met are counted too, as zero, so that the map keeps the order of the points table.
     for (const row of points.rows)

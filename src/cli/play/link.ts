@@ -6,6 +6,8 @@ export interface LinkedRun {
   readonly file: string;
   /** The testcase file's content. */
   readonly text: string;
+  /** The file of an own node. */
+  readonly protocol?: string | undefined;
   readonly seed: number;
   /** The digest of a saved run, which the player compares with its own. */
   readonly digest: string | undefined;
@@ -14,11 +16,12 @@ export interface LinkedRun {
 }
 
 /** Encodes a run as a URL fragment for the player. The parser is in src/web/link. */
-export function formatFragment({ file, text, seed, digest, changes = [] }: LinkedRun): string {
+export function formatFragment({ file, text, protocol, seed, digest, changes = [] }: LinkedRun): string {
   const fields = new URLSearchParams({
     // The version of the link format.
     v: '1',
     file,
+    ...(protocol !== undefined && { protocol }),
     seed: `${seed}`,
     text: compress(text),
     ...(changes.length === 0 ? {} : { changes: compress(JSON.stringify(changes)) }),

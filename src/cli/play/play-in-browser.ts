@@ -1,10 +1,10 @@
 import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { extname } from 'node:path';
+import { basename, extname } from 'node:path';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { readTestcaseText } from '../../base/os/read-text.ts';
 import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
-import { badInput, badUsage, UserError } from '../../base/os/user-error.ts';
+import { badInput, badUsage } from '../../base/os/user-error.ts';
 import { type OpenedRun, openRun, type RunTarget } from '../../runner/open/open-run.ts';
 import { formatScenario } from '../../runner/open/parse/format-scenario.ts';
 import { describeServicesRun } from '../../runner/report/pages/describe-services-run.ts';
@@ -14,10 +14,10 @@ import { isVaried } from '../../runner/run/variation.ts';
 import { toRecording } from '../../runner/search/race/finding-scenario.ts';
 import { SERVICES_PLACEHOLDER } from '../../sim/scenario/services.ts';
 import { serveFile } from '../../store/server/static-folder.ts';
-import { bundleProtocol, SOURCE_MAP_PREFIX } from '../../systems/protocol/load/bundle.ts';
-import { err, out, warn } from '../output.ts';
+import { out, warn } from '../output.ts';
 import { withFinding } from '../race/with-finding.ts';
 import { formatFragment } from './link.ts';
+import { formatProtocolModule } from './protocol-module.ts';
 import { NO_CHANGES, RunRoutes } from './run-routes.ts';
 import { findOrBuildSite } from './site.ts';
 
@@ -92,7 +92,9 @@ function createRequestHandler(
     if (routes?.handle(request, response)) return;
     // Rebundle on every request, so that reloading the page picks up edits to the protocol.
     const protocol =
-      request.url === PROTOCOL_PATH && run !== undefined ? bundleProtocolModule(run) : undefined;
+      request.url === PROTOCOL_PATH && run !== undefined && routes === undefined
+        ? formatProtocolModule(run)
+        : undefined;
     if (protocol !== undefined) {
       response
         .writeHead(200, { 'content-type': 'text/javascript', 'cache-control': 'no-store' })
@@ -115,29 +117,19 @@ function needsNodeJs({ scenario: { protocol } }: OpenedRun): boolean {
   return protocol?.file === SERVICES_PLACEHOLDER || protocol?.speaks !== undefined;
 }
 
-/** Bundles the run's custom protocol, if any, as an ES module. On a build error, prints it instead. */
-function bundleProtocolModule({ file, scenario: { protocol } }: OpenedRun): string | undefined {
-  if (protocol === undefined) return undefined;
-  try {
-    // Drop the source map, whose positions do not match the module that is built around the bundle.
-    const [bundle = ''] = bundleProtocol(file, protocol.file).split(SOURCE_MAP_PREFIX);
-    return `export const file = ${JSON.stringify(protocol.file)};\nexport const bundle = ${bundle.trim()};\n`;
-  } catch (error) {
-    if (!(error instanceof UserError)) throw error;
-    err.line(error.message);
-    return undefined;
-  }
-}
-
 function formatRunFragment(
-  { file, loss, set, name, scenario, saved }: OpenedRun,
+  { file, loss, set, protocol, name, scenario, saved }: OpenedRun,
   changes: readonly object[],
 ): string {
   return formatFragment({
     // A link has no place for `--loss` and `--set`, so such a run is written out as a scenario.
-    ...(!isVaried({ loss, set })
+    ...(!isVaried({ loss, set, protocol })
       ? { file: name + extname(file), text: readTestcaseText(file) }
-      : { file: `${name}.yaml`, text: formatScenario(scenario) }),
+      : {
+          file: `${name}${protocol ? ` with ${basename(protocol)}` : ''}.yaml`,
+          protocol,
+          text: formatScenario(scenario),
+        }),
     seed: scenario.seed,
     // Changes alter the digest, so there is nothing to compare.
     digest: changes.length === 0 ? saved?.digest : undefined,

@@ -14,7 +14,7 @@ import { runGuarded } from '../../runner/open/internal-error.ts';
 import { formatMovedScenario } from '../../runner/open/moved-scenario.ts';
 import type { OpenedRun } from '../../runner/open/open-run.ts';
 import { openRun, type RunTarget, warnIfRunDiffers } from '../../runner/open/open-run.ts';
-import { formatExplainHint, formatRunCommand } from '../../runner/open/run-command.ts';
+import { formatExplainHint, formatOwnNodeFlags, formatRunCommand } from '../../runner/open/run-command.ts';
 import { formatScheduleSize } from '../../runner/report/race.ts';
 import { PLAIN } from '../../runner/report/terminal/paint.ts';
 import { formatShrunk, formatSize } from '../../runner/report/terminal/shrink.ts';
@@ -75,7 +75,7 @@ export async function runShrinkCommand(options: ShrinkCommandOptions): Promise<E
   err.clearProgress();
 
   out.lines([...formatShrunk(shrunk, wording), '']);
-  return saveShrunk(shrunk, file, options);
+  return saveShrunk(shrunk, file, options, formatOwnNodeFlags(run));
 }
 
 function shrinkFinding(run: OpenedRun, options: ShrinkCommandOptions): Promise<ExitStatus> {
@@ -119,10 +119,15 @@ function saveShrunk(
   shrunk: Pick<ShrunkTestcase, 'text' | 'runs' | 'isMinimal'>,
   file: string,
   options: ShrinkCommandOptions,
+  flags: readonly string[] = [],
 ): ExitStatus {
   out.write(shrunk.text);
   replaceFile(file, shrunk.text);
-  out.lines(['', `  file       ${file}`, `  reproduce  ${applicationCommand()} ${quotePath(file)}`]);
+  out.lines([
+    '',
+    `  file       ${file}`,
+    `  reproduce  ${[applicationCommand(), quotePath(file), ...flags].join(' ')}`,
+  ]);
   if (!shrunk.isMinimal)
     err.line(
       shrunk.runs < options.maxRuns - MAX_CONFIRMING_RUNS
@@ -156,25 +161,25 @@ function explainNoFailure(opened: OpenedRun, checker: string | undefined): strin
   const run = `${name} with seed ${scenario.seed}`;
   const allowed = 'allowed: a run that fails, or --checker with a checker that the testcase expects to fail';
   if (checker !== undefined) return `${run} does not fail ${checker}; ${allowed}`;
-  const { points, facts } = gradeRun(scenario);
-  const [violation] = facts?.violations ?? [];
-  if (violation) return `${run} ends in an impossible state, which cannot be shrunk: ${violation.why}`;
+  const { points } = gradeRun(scenario);
   if (!points?.rows.some(isMissed)) return `${run} meets all its expectations; ${allowed}`;
   return `${run} misses points, which cannot be shrunk; ${formatExplainHint(opened, scenario.seed)}`;
 }
 
 /**
- * Chooses the failure to shrink: by default, the first unmet expectation or protocol error. A failure that
+ * Chooses the failure to shrink: by default, the first unmet expectation, impossible state or protocol error. A failure that
  * the testcase expects can only be selected by naming its checker.
  */
 function chooseFailure(run: OpenedRun, checker: string | undefined): readonly [Failure, Scenario] {
   const { failures, scenario } = identifyRun(run.scenario);
-  // A failure without a checker's result (`row`) is an error that aborted the run, which then has no digest.
-  const ranToCompletion = failures.every(({ row }) => row !== undefined);
+  // A run that an error has aborted has no digest.
+  const ranToCompletion = failures.every(({ digest }) => digest !== undefined);
   if (run.saved !== undefined && ranToCompletion)
     warnIfRunDiffers(run, `${simulate(run.scenario).digest}`, warn);
   const failure = failures.find(({ row, identity }) =>
-    checker === undefined ? row?.met === false || identity.checker === 'protocol' : row?.checker === checker,
+    checker === undefined
+      ? row?.met === false || ['protocol', 'state'].includes(identity.checker)
+      : identity.checker === checker,
   );
   if (failure === undefined) throw badInput(`nothing to shrink: ${explainNoFailure(run, checker)}`);
   return [failure, scenario];

@@ -6,7 +6,7 @@ import { badInput, badUsage } from '../../base/os/user-error.ts';
 import { measureBaselines } from '../../runner/drive/measure-baselines.ts';
 import { type SweepOutcome, sweepAndShrink } from '../../runner/drive/sweep-and-shrink.ts';
 import { SweepReporter } from '../../runner/drive/sweep-report.ts';
-import { formatExplainHint } from '../../runner/open/run-command.ts';
+import { formatExplainHint, formatOwnNodeFlags } from '../../runner/open/run-command.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
 import { formatCodeCoverage } from '../../runner/report/code-coverage.ts';
 import { formatExperimentCsv } from '../../runner/report/experiment/table.ts';
@@ -71,7 +71,9 @@ export async function sweepTestcases(flags: SweepFlags, defaults: SweepDefaults)
 
   const report = reporter.createReport(summary);
   // These include the files left by an earlier sweep.
-  const shrunkPaths = shrunk.map(({ outputPath }) => outputPath).filter((path) => existsSync(path));
+  const shrunkPaths = shrunk
+    .filter(({ outputPath }) => existsSync(outputPath))
+    .map(({ outputPath, testcase }) => [outputPath, ...formatOwnNodeFlags(testcase)].join(' '));
   const notes = testcases.flatMap(({ name, file, seed, build }, index) => {
     const { tested, groups = [] } = report.testcases[index] ?? {};
     const failed = groups.flatMap(({ kind, isAccepted, failure }) =>
@@ -216,7 +218,7 @@ function createShrinkPolicy(folder: string, { workers, runTimeoutMs }: SweepFlag
 function printMissedPoints({ testcases }: SweepSummary, loaded: readonly Testcase[]): void {
   for (const [index, { groups }] of testcases.entries()) {
     const testcase = loaded[index];
-    const brokenGroup = groups.find(({ kind }) => kind === 'broken');
+    const brokenGroup = groups.find(({ failure }) => parseFingerprint(failure).checker === 'points');
     if (brokenGroup === undefined || testcase?.kind !== 'classic') continue;
     const [seed = 0] = brokenGroup.seeds;
     err.line(`${testcase.name}: missed points cannot be shrunk; ${formatExplainHint(testcase, seed)}`);

@@ -69,7 +69,11 @@ function compareProcesses(testcase: Testcase, seed: number): Verification {
 }
 
 /** Calls `observeRun` in a child process, through the hidden command `witness`. */
-function observeInOtherProcess({ file, loss, set }: Testcase, seed: number, range?: EventRange): ObservedRun {
+function observeInOtherProcess(
+  { file, loss, set, protocol }: Testcase,
+  seed: number,
+  range?: EventRange,
+): ObservedRun {
   const bounds = range === undefined ? [] : ['--from', `${range.from}`, '--to', `${range.to}`];
   const args = [
     APPLICATION_FILE,
@@ -77,7 +81,7 @@ function observeInOtherProcess({ file, loss, set }: Testcase, seed: number, rang
     file,
     '--seed',
     `${seed}`,
-    ...formatVariationFlags({ loss, set }),
+    ...formatVariationFlags({ loss, set, protocol }),
     ...bounds,
   ];
   const child = spawnSync(process.execPath, args, {

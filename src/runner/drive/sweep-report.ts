@@ -84,7 +84,8 @@ function createSweepReport(
 ): SweepReport {
   const { seeds, ended, left: remainingRuns } = summary;
   const testcases = summary.testcases.map((counts, index) => {
-    const { file, loss, set, name } = must(loadedTestcases[index], `testcase ${index}`);
+    const testcase = must(loadedTestcases[index], `testcase ${index}`);
+    const { file, set, name } = testcase;
     return {
       testcase: name,
       file,
@@ -95,7 +96,7 @@ function createSweepReport(
           ? { ...group, isAccepted: true as const }
           : group,
       ),
-      commandFor: (seed: number) => formatRunCommand({ file, loss, set }, seed),
+      commandFor: (seed: number) => formatRunCommand(testcase, seed),
     };
   });
   return {

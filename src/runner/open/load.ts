@@ -21,6 +21,7 @@ import { getVariation, isVaried, type Variation } from '../run/variation.ts';
 import { findTestcases } from './find.ts';
 import { isUserError } from './internal-error.ts';
 import { withMeasurement } from './measured-testcase.ts';
+import { prepareOwnNodeTestcase } from './own-node-testcase.ts';
 import { readScenarioFile } from './parse/scenario-file.ts';
 import { DEFAULT_SEED, FOLDER_SCAN_EXTENSIONS, isScenarioFile, readTestcase } from './parse/testcase.ts';
 import { loadAll, type Testcase, type TestcaseText } from './testcase.ts';
@@ -31,8 +32,9 @@ import { prepareVariedTestcase } from './varied-testcase.ts';
 export function loadTestcases(
   paths: readonly string[],
   extensions: readonly string[] = FOLDER_SCAN_EXTENSIONS,
+  flags: Variation = {},
 ): readonly Testcase[] {
-  return loadAll(findTestcases(paths, extensions), loadTestcase);
+  return loadAll(findTestcases(paths, extensions), (file) => loadTestcase(file, flags));
 }
 
 /** Files that other commands read, and that may be mistaken for testcases. */
@@ -63,6 +65,7 @@ export function loadTestcase(file: string, flags: Variation = {}): Testcase {
  */
 export function prepareTestcase(source: TestcaseText, inProcessProtocol?: ProtocolProgram): Testcase {
   const { file, text } = source;
+  if (source.protocol !== undefined) return prepareOwnNodeTestcase(source, source.protocol);
   if (isVaried(source)) return prepareVariedTestcase(source);
   const kind = isScenarioFile(file) ? 'scenario' : 'classic';
   const { seed = DEFAULT_SEED, build, ...code } = readTestcase(text, file, readScenarioFile);

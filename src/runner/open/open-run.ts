@@ -40,7 +40,7 @@ const ALLOWED_TARGETS = 'a testcase file, or the folder of a run with its result
 /**
  * Opens a run from a testcase file or from an earlier run's output folder.
  * @param seed overrides the seed of the folder or testcase
- * @param flags override the `--loss` and the values of `--set` of the folder
+ * @param flags override the `--loss`, the `--protocol` and the values of `--set` of the folder
  * @throws UserError, ScenarioError
  */
 export function openRun(
@@ -69,10 +69,10 @@ export function openRun(
 }
 
 /** `--loss` and `--set loss` replace each other. */
-function overrideVariation(saved: Variation, { loss, set }: Variation): Variation {
+function overrideVariation(saved: Variation, { loss, set, protocol = saved.protocol }: Variation): Variation {
   const { loss: _, ...others } = saved.set ?? {};
   const kept = loss === undefined && set?.['loss'] === undefined ? saved : { loss, set: saved.set && others };
-  return { loss: kept.loss, set: set ? { ...kept.set, ...set } : kept.set };
+  return { loss: kept.loss, set: set ? { ...kept.set, ...set } : kept.set, protocol };
 }
 
 /** A run on real processes cannot be reproduced, so this says so, and opens a simulation of its faults. */

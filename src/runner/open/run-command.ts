@@ -1,6 +1,6 @@
 import { applicationCommand } from '../../base/os/home.ts';
 import { quote, quotePath } from '../../base/os/quote.ts';
-import { formatVariationFlags, type Variation } from '../run/variation.ts';
+import { formatVariationFlags, SCENARIO_NAMES, type Variation } from '../run/variation.ts';
 import { toExampleName } from './examples.ts';
 
 /** A testcase file, alone or with the flags that change its runs. */
@@ -17,6 +17,14 @@ export function formatRunCommand(target: Target, seed: number, ...subcommand: re
     seed,
     ...formatVariationFlags(run, quote),
   ].join(' ');
+}
+
+/** Returns the flags that a saved scenario still needs, since it has neither an own node nor that node's settings. */
+export function formatOwnNodeFlags({ protocol, set = {} }: Variation): readonly string[] {
+  const settings = Object.entries(set).filter(([name]) => !SCENARIO_NAMES.includes(name));
+  return protocol === undefined
+    ? []
+    : formatVariationFlags({ protocol, set: Object.fromEntries(settings) }, quote);
 }
 
 /** Formats the hint for a graded run that lost points, which `shrink` cannot handle. */

@@ -18,12 +18,12 @@ import { formatTraceLine } from '../run/trace.ts';
 import { getPointsVerdict, getScenarioVerdict } from '../run/verdict.ts';
 import { HostLogFiles } from './host-log-files.ts';
 import { NODE_LOGS, RunFolder } from './run-folder.ts';
-import { formatPathFromRun } from './saved-run.ts';
+import { formatPathFromRun, formatProtocolFromRun } from './saved-run.ts';
 import { hasClassicLogs, type Testcase } from './testcase.ts';
 
 export interface RunPlan extends Pick<RunListeners, 'onPlayed'> {
   /** A `scenario` is judged by the checkers it expects to pass. A `classic` one is graded by its log. */
-  readonly testcase: Pick<Testcase, 'file' | 'name' | 'kind' | 'loss' | 'set'>;
+  readonly testcase: Pick<Testcase, 'file' | 'name' | 'kind' | 'loss' | 'set' | 'protocol'>;
   readonly scenario: Scenario;
   /** The output folder of the run; undefined to write no files. */
   readonly folder: string | undefined;
@@ -78,6 +78,7 @@ function runInFolder(plan: RunPlan, folder: RunFolder | undefined, judge: Judge 
     file: folder && formatPathFromRun(testcase.file, folder.path),
     loss: testcase.loss,
     set: testcase.set,
+    protocol: folder && formatProtocolFromRun(testcase, folder.path),
     title,
     why,
     source,

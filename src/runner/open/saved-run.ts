@@ -1,12 +1,12 @@
 /** Reads an earlier run's output folder, to find the testcase and seed that reproduce the run. */
 import { existsSync, readFileSync } from 'node:fs';
-import { join, relative, resolve, sep } from 'node:path';
+import { dirname, join, relative, resolve, sep } from 'node:path';
 import { tryParseJson } from '../../base/lib/json.ts';
 import { readTestcaseText } from '../../base/os/read-text.ts';
 import { explainSystemError } from '../../base/os/system-error.ts';
 import { badInput } from '../../base/os/user-error.ts';
 import type { Variation } from '../run/variation.ts';
-import { EXAMPLES_FOLDER } from './examples.ts';
+import { EXAMPLES_FOLDER, relativeToCwd } from './examples.ts';
 import { TESTCASE_EXTENSIONS } from './parse/testcase.ts';
 import { TESTCASES_FOLDER } from './testcase-name.ts';
 
@@ -46,7 +46,10 @@ function readReport(path: string): string {
 
 function parseSavedRun(text: string, path: string): SavedRun {
   const content = tryParseJson(text);
-  if (isSavedRun(content)) return content;
+  if (isSavedRun(content))
+    return content.protocol === undefined
+      ? content
+      : { ...content, protocol: relativeToCwd(resolve(dirname(path), content.protocol)) };
   throw badInput(`${path}: not the result of a run; allowed: ${EXPECTED_INPUT}`);
 }
 
@@ -56,6 +59,7 @@ function isSavedRun(content: unknown): content is SavedRun {
     testcase,
     file,
     loss,
+    protocol,
     set = {},
     seed,
     digest,
@@ -64,7 +68,11 @@ function isSavedRun(content: unknown): content is SavedRun {
   const hasStringFields =
     typeof testcase === 'string' && typeof digest === 'string' && typeof version === 'string';
   if (typeof set !== 'object' || set === null) return false;
-  if ([file, loss, ...Object.values(set)].some((field) => field !== undefined && typeof field !== 'string'))
+  if (
+    [file, loss, protocol, ...Object.values(set)].some(
+      (field) => field !== undefined && typeof field !== 'string',
+    )
+  )
     return false;
   return hasStringFields && typeof seed === 'number' && Number.isSafeInteger(seed) && seed >= 0;
 }
@@ -77,6 +85,11 @@ export function formatPathFromRun(file: string, folder: string): string | undefi
   const path = resolve(file);
   if (path.startsWith(EXAMPLES_FOLDER + sep)) return undefined;
   return relative(resolve(folder), path).split(sep).join('/');
+}
+
+/** The path of an own node is saved relative to the output folder too. */
+export function formatProtocolFromRun({ protocol }: Variation, folder: string): string | undefined {
+  return protocol && relative(folder, protocol).split(sep).join('/');
 }
 
 /** Locates the testcase file of a saved run. Returns `undefined` if it no longer exists. */

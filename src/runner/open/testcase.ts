@@ -8,6 +8,8 @@ import { isUserError } from './internal-error.ts';
 import { DEFAULT_SEED, isScenarioFile, readClassic } from './parse/testcase.ts';
 import { testcaseName } from './testcase-name.ts';
 
+const MAX_ERRORS = 20;
+
 /** A testcase as sent to workers: a snapshot of its file from when the sweep began. */
 export interface TestcaseText extends Variation {
   readonly file: string;
@@ -64,7 +66,10 @@ export function loadAll(files: readonly string[], load: (file: string) => Testca
     }
     byName.set(testcase.name, testcase);
   }
-  if (errors.length > 0) throw badInput([...new Set(errors)].join('\n'));
+  const distinct = [...new Set(errors)];
+  const rest =
+    distinct.length > MAX_ERRORS ? [`and errors in ${distinct.length - MAX_ERRORS} more files`] : [];
+  if (errors.length > 0) throw badInput([...distinct.slice(0, MAX_ERRORS), ...rest].join('\n'));
   return [...byName.values()];
 }
 

@@ -10,7 +10,7 @@ import { SHORTHANDS } from '../../sim/scenario/file/check.ts';
 import type { ScenarioFile } from '../../sim/scenario/file/scenario-fields.ts';
 import { readYaml } from '../../sim/scenario/file/yaml-text.ts';
 import { ScenarioError } from '../../sim/scenario/scenario-error.ts';
-import { formatVariationFlags, getVariation, type StatedValues } from '../run/variation.ts';
+import { formatVariationFlags, getVariation, SCENARIO_NAMES, type StatedValues } from '../run/variation.ts';
 import { parseScenario, SETTING_NAMES, validateScenario } from './parse/scenario-file.ts';
 import {
   DEFAULT_SEED,
@@ -22,7 +22,7 @@ import {
 import type { Testcase, TestcaseText } from './testcase.ts';
 import { testcaseName } from './testcase-name.ts';
 
-const NAMES = ['nodes', 'loss', ...SETTING_NAMES];
+const NAMES = [...SCENARIO_NAMES, ...SETTING_NAMES];
 const EMPTY_CLASSIC_SCENARIO = '{ title: classic, profile: classic }';
 
 /** @throws UserError, ScenarioError */
@@ -43,7 +43,7 @@ function checkName(name: string): void {
     findSimilarName(name, NAMES) ??
     NAMES.find((known) => known.toLowerCase().includes(name.toLowerCase()));
   throw badUsage(
-    `--set ${name}: no such setting${similar === undefined ? '' : ` (did you mean ${similar}?)`}; allowed: nodes, loss, and the settings in ${applicationCommand()} help scenario`,
+    `--set ${name}: no such setting${similar === undefined ? '' : ` (did you mean ${similar}?)`}; allowed: nodes, loss, latency, and the settings in ${applicationCommand()} help scenario`,
   );
 }
 
@@ -52,6 +52,7 @@ function varyClassic({ file, text, loss, set = {} }: TestcaseText): ParsedTestca
   return readClassic(text, file, {
     settings,
     nodeCount: 'nodes' in set ? cluster.nodes : undefined,
+    latency: 'latency' in set ? network.latency : undefined,
     loss: loss === undefined ? network.loss : parseLoss(loss),
   });
 }
@@ -102,14 +103,16 @@ function findField(
   name: string,
   { swarm, fieldsInFile, cluster }: ScenarioFile,
 ): readonly [section: string, field: string] {
-  if (name === 'loss') return ['network', name];
+  if (name === 'loss' || name === 'latency') return ['network', name];
   if (name === 'nodes') return [swarm && !fieldsInFile.includes('cluster') ? 'swarm' : 'cluster', name];
   const [shorthand] = SHORTHANDS.find(([, setting]) => setting === name) ?? [];
   return shorthand && cluster[shorthand] !== undefined ? ['cluster', shorthand] : ['settings', name];
 }
 
-/** As the reader of YAML does, this leaves decimals as text. */
-function parseValue(text: string): string | number | boolean {
+/** As the reader of YAML does, this leaves decimals as text. A range such as `1..8` is for the latency. */
+function parseValue(text: string): string | number | boolean | object {
+  const [, min, max] = /^(\d+)\.\.(\d+)$/.exec(text) ?? [];
+  if (min !== undefined) return { min: Number(min), max: Number(max) };
   if (text === 'true' || text === 'false') return text === 'true';
   return /^-?\d+$/.test(text) ? Number(text) : text;
 }

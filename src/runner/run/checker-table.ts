@@ -26,6 +26,7 @@ import type { Judgement } from '../../check/trace/witness.ts';
 import { mergeVerdicts, undecided, vacuous } from '../../check/verdict.ts';
 import type { CheckerName } from '../../sim/scenario/expectation.ts';
 import { parseShare } from '../../sim/scenario/file/exact-ratio.ts';
+import { findOwnQuorums, SETTLE_TICKS } from '../../sim/scenario/own-node.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { INITIAL_BALANCE } from '../../sim/scenario/workloads/bank.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
@@ -103,9 +104,16 @@ export const CHECKER_FUNCTIONS: Readonly<Record<CheckerName, (run: CheckerInput)
   'unique-versions': ({ trace }) => checkUniqueVersions(trace),
   'one-outcome': ({ trace }) => checkOneOutcome(trace),
   'quorum-arithmetic': checkQuorums,
-  'quorum-reads': ({ trace, scenario }) => checkQuorumReads(trace, resolveSettings(scenario)),
+  'quorum-reads': ({ trace, scenario }) =>
+    checkQuorumReads(trace, {
+      quorum: findOwnQuorums(scenario)?.writeQuorum ?? resolveSettings(scenario).quorum,
+    }),
   'all-answered': ({ trace, scenario }) =>
-    checkAllAnswered(trace, { maxTicks: 2 * resolveSettings(scenario).operationTimeoutTicks }),
+    checkAllAnswered(trace, {
+      maxTicks: scenario.protocol?.ownNode
+        ? SETTLE_TICKS
+        : 2 * resolveSettings(scenario).operationTimeoutTicks,
+    }),
   'expected-reads': ({ trace, scenario }) => checkExpectedReads(trace, expectedReads(scenario)),
   counters: ({ trace }) => checkCounters(trace),
   availability: checkCompletedShare,
@@ -193,8 +201,11 @@ function parseTickLimit(wanted: string): number {
 
 function checkQuorums({ trace, scenario }: CheckerInput): Judgement {
   const settings = resolveSettings(scenario);
+  const own = findOwnQuorums(scenario);
   return checkQuorumArithmetic(trace, {
-    requiredReplies: (operation) => getRequiredReplies(settings, operation),
+    requiredReplies: (operation) =>
+      own?.[operation?.kind === 'read' ? 'readQuorum' : 'writeQuorum'] ??
+      getRequiredReplies(settings, operation),
     usesSingleReplica: (operation) => usesSingleReplica(settings, operation),
     createPreferenceLists: createPreferenceListsFactory(scenario),
   });

@@ -2,11 +2,18 @@
 
 import { majorityOf } from '../../base/lib/numbers.ts';
 import { formatCount, formatRanges } from '../../base/lib/words.ts';
+import { SETTLE_TICKS } from '../../sim/scenario/own-node.ts';
 import type { RunFacts } from './simulate.ts';
 
 export type FactLine = readonly [label: string, text: string];
 
 const NUMBER_WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
+
+const UNCHECKED_WARNINGS: Readonly<Record<NonNullable<RunFacts['unchecked']>, string>> = {
+  unsettled: 'the ring has not settled by the end, so the places of the keys were not checked',
+  restarted: 'a node has restarted, so the state of the built-in nodes was not checked',
+  short: `the run does not end with ${SETTLE_TICKS} ticks without faults and requests, so the members and the places of the keys were not checked`,
+};
 
 /** Returns the lines `keys`, `members` and `repair`. A run without keys has no first line. */
 export function formatFacts(facts: RunFacts): readonly FactLine[] {
@@ -29,13 +36,12 @@ export function formatFactWarnings(facts: RunFacts): readonly string[] {
     lostKeys > 0 && `${lostKeys} of ${formatCount(keys, 'key')} ${lostKeys === 1 ? 'is' : 'are'} LOST`,
     facts.isSplit && split,
     formatQuorumWarning(facts.settings),
-    facts.isPlacementUnchecked &&
-      'the ring has not settled by the end, so the places of the keys were not checked',
+    facts.unchecked && UNCHECKED_WARNINGS[facts.unchecked],
   ].filter((warning) => typeof warning === 'string');
 }
 
 export function formatQuorumWarning({ quorum, replicas }: RunFacts['settings']): string | undefined {
-  if (quorum >= majorityOf(replicas)) return undefined;
+  if (quorum === undefined || quorum >= majorityOf(replicas)) return undefined;
   return `quorums of ${quorum} among ${replicas} replicas need not overlap, so a read can miss a write; the setting quorum=${majorityOf(replicas)} is a majority`;
 }
 

@@ -1,7 +1,7 @@
-import type { StoredRecord } from '../../base/model/record.ts';
+import type { Key } from '../../base/model/ids.ts';
 import type { Tick } from '../../base/model/time.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import type { MemberRow } from '../../sim/world/hosted-node.ts';
+import type { MemberRow, VisibleRecord } from '../../sim/world/hosted-node.ts';
 import { simulate } from './simulate.ts';
 import { TRACE_FORMAT } from './trace.ts';
 
@@ -19,7 +19,7 @@ export interface HostState {
   /** Empty for a crashed node, and for a custom protocol. */
   readonly memberTable: readonly MemberRow[];
   /** Durable records by key. */
-  readonly records: readonly StoredRecord[];
+  readonly records: readonly (VisibleRecord & { readonly key: Key })[];
   /** For a custom protocol, the node's state as JSON. */
   readonly own?: string;
   /** Pending timers, earliest first. `due` is in the host's local time. */
@@ -40,7 +40,11 @@ export function simulateHostState(scenario: Scenario, tick: Tick, node: number):
   const host = world.hosts.find(({ nodeId, number }) => nodeId === node || number === node);
   if (host === undefined) return undefined;
   const { number, nodeId, state, clock, timers, node: hostedNode } = host;
-  const { members = [], records = [] } = hostedNode?.view?.() ?? {};
+  const { members = [] } = hostedNode?.view?.() ?? {};
+  const records = (hostedNode?.store?.allKeys() ?? []).flatMap((key) => {
+    const record = hostedNode?.store?.getRecord(key);
+    return record === undefined ? [] : [{ key, ...record }];
+  });
   const protocolState = hostedNode?.getStateJson?.();
   return {
     host: number,

@@ -7,6 +7,7 @@ import type { History } from '../../check/history/history.ts';
 import type { Judgement } from '../../check/trace/witness.ts';
 import type { CheckerName, Expectation } from '../../sim/scenario/expectation.ts';
 import {
+  OWN_NODE_CHECKERS,
   PROTOCOL_CHECKERS,
   RECOVERY_CHECKERS,
   REQUIRED_SERVICE_CHECKERS,
@@ -254,7 +255,9 @@ function listRequiredCheckers(scenario: Scenario, trace: StoreTrace): readonly C
   return [
     ...checkers,
     ...REQUIRED_STORE_CHECKERS.filter(
-      (checker) => protocol === undefined || PROTOCOL_CHECKERS.includes(checker),
+      (checker) =>
+        protocol === undefined ||
+        (protocol.ownNode ? OWN_NODE_CHECKERS : PROTOCOL_CHECKERS).includes(checker),
     ),
   ];
 }

@@ -124,8 +124,8 @@ export function formatScenarioJson(
 }
 
 /** Returns the fields that identify a run and its verdict. */
-function getRunFields({ seed, loss, set, version, verdict, digest }: CommonResult): object {
-  return { seed, loss, set, version, verdict, digest: digest.toString() };
+function getRunFields({ seed, loss, set, protocol, version, verdict, digest }: CommonResult): object {
+  return { seed, loss, set, protocol, version, verdict, digest: digest.toString() };
 }
 
 function getPointsFields({ earned, total, rows }: PointsTable): object {

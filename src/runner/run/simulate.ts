@@ -10,8 +10,8 @@ import type { World } from '../../sim/world/world.ts';
 import { DbgLog } from '../../store/course/logs/dbg-log.ts';
 import { MessageCount } from '../../store/course/logs/message-count.ts';
 import { formatStatsLine } from '../../store/course/logs/stats-log.ts';
-import { ObservedHosting } from '../../store/facts/observed-hosting.ts';
 import type { RunFacts } from '../../store/facts/run-facts.ts';
+import { findObserver } from '../../store/facts/store-observer.ts';
 import { playSimulation } from './simulation.ts';
 import { createRecorder } from './trace.ts';
 
@@ -47,7 +47,7 @@ export interface MessageCounts {
 export interface SimulatedRun {
   readonly digest: Digest;
   readonly messages: MessageCounts;
-  /** Only a simulated run of the built-in store has facts. */
+  /** Only a simulated run of the built-in store or of an own node has facts. */
   readonly facts?: RunFacts | undefined;
 }
 
@@ -97,7 +97,7 @@ export function simulate(
     digest: recorder.digest,
     // Many runs of a search never ask for them.
     get facts(): RunFacts | undefined {
-      return world.hosting instanceof ObservedHosting ? world.hosting.observer.measure() : undefined;
+      return findObserver(world)?.measure();
     },
     messages: { sent: sentCount, received: receivedCount, undelivered: sentCount - receivedCount },
   };

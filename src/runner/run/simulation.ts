@@ -14,11 +14,14 @@ import { Simulation } from '../../sim/world/simulation.ts';
 import type { SimulationOptions } from '../../sim/world/simulation-options.ts';
 import type { World } from '../../sim/world/world.ts';
 import { ObservedHosting } from '../../store/facts/observed-hosting.ts';
+import { OwnNodeObserver } from '../../store/own/own-node-observer.ts';
 import { AtomicRequests } from '../../store/simulated/atomic-requests.ts';
 import { listSilenceTicks } from '../../store/simulated/detector-limits.ts';
 import type { StoreNode } from '../../store/simulated/store-node.ts';
 import { MaelstromHosting } from '../../systems/maelstrom/maelstrom-hosting.ts';
 import type { MaelstromNode } from '../../systems/maelstrom/maelstrom-protocol.ts';
+import type { OwnNode } from '../../systems/protocol/own-node.ts';
+import { OwnNodeHosting } from '../../systems/protocol/own-node-hosting.ts';
 import { ProtocolHosting } from '../../systems/protocol/protocol-hosting.ts';
 import { ProtocolNode } from '../../systems/protocol/protocol-node.ts';
 import { simulateWithTimeLimit } from '../../systems/protocol/time-limit.ts';
@@ -56,7 +59,7 @@ function createInterpreter(scenario: Scenario, options: SimulationOptions): Inte
   return findScripts(scenario) && !options.isDriven ? new Interpreter(scenario, options.masks) : undefined;
 }
 
-/** Chooses what the hosts run: the built-in store, a custom protocol, services, or external Maelstrom programs. */
+/** Chooses what the hosts run: the built-in store, an own node, a custom protocol, services, or external Maelstrom programs. */
 function createHosting(
   scenario: Scenario,
   world: World<ServingNode>,
@@ -85,6 +88,15 @@ function createHosting(
     throw new CustomProtocolError(
       `${file} is not loaded; run the testcase on the command line, or open it with orrery play`,
     );
+  if (protocol.ownNode !== undefined) {
+    const observer = new OwnNodeObserver({ scenario, world: world as World<OwnNode>, recorder });
+    return new OwnNodeHosting(
+      { ...protocol, program: program as ProtocolProgram },
+      world as World<ProtocolNode>,
+      queue,
+      observer,
+    );
+  }
   return runsServices(scenario)
     ? new ServiceHosting(
         scenario,
@@ -127,6 +139,8 @@ export function playSimulation(
   try {
     const simulation = simulateWithTimeLimit(openRun, protocolCode, scenario.seed, recorder);
     endSimulation(simulation);
+    const { hosting, hosts } = simulation.world;
+    if (hosting instanceof OwnNodeHosting && options.stopTick === undefined) hosting.end(hosts.length);
     return simulation.world;
   } finally {
     for (const simulation of simulations) closeSimulation(simulation);

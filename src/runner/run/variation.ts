@@ -1,20 +1,29 @@
 /** The values of `--set` for one run, by name, as they were typed. */
 export type StatedValues = Readonly<Record<string, string>>;
 
+/** The names of `--set` that change the scenario, whichever node it runs. */
+export const SCENARIO_NAMES: readonly string[] = ['nodes', 'loss', 'latency'];
+
 /** The flags that change the runs of a testcase. Whatever names a run carries them, so that it can be reproduced. */
 export interface Variation {
   /** The value of `--loss`. */
   readonly loss?: string | undefined;
   readonly set?: StatedValues | undefined;
+  /** The file of an own node, from the working directory. */
+  readonly protocol?: string | undefined;
 }
 
 /** Returns only the flags that are given. */
-export function getVariation({ loss, set }: Variation): Variation {
-  return { ...(loss !== undefined && { loss }), ...(set !== undefined && { set }) };
+export function getVariation({ loss, set, protocol }: Variation): Variation {
+  return {
+    ...(loss !== undefined && { loss }),
+    ...(set !== undefined && { set }),
+    ...(protocol !== undefined && { protocol }),
+  };
 }
 
-export function isVaried({ loss, set = {} }: Variation): boolean {
-  return loss !== undefined || Object.keys(set).length > 0;
+export function isVaried({ loss, set = {}, protocol }: Variation): boolean {
+  return (loss ?? protocol) !== undefined || Object.keys(set).length > 0;
 }
 
 /** Returns `name=value` for each value. */
@@ -24,10 +33,11 @@ export function formatStatedValues(set: StatedValues = {}): readonly string[] {
 
 /** @param quote makes a value safe for a shell, if the arguments are to be printed */
 export function formatVariationFlags(
-  { loss, set = {} }: Variation,
+  { loss, set = {}, protocol }: Variation,
   quote: (value: string) => string = String,
 ): readonly string[] {
   return [
+    ...(protocol === undefined ? [] : ['--protocol', quote(protocol)]),
     ...(loss === undefined ? [] : ['--loss', loss]),
     ...Object.entries(set).flatMap(([name, value]) => ['--set', `${name}=${quote(value)}`]),
   ];

@@ -217,7 +217,13 @@ function runPasses(
   const plainPasses = runsServices(scenario) ? SERVICE_PASSES : PASSES;
   const passes = scenario.recoveryTicks === undefined ? plainPasses : ROUND_PASSES;
   if (!isLiveness && passes !== ROUND_PASSES)
-    search.keepIfFails({ ...scenario, expectations: selectExpectation(scenario, checker) });
+    search.keepIfFails({
+      ...scenario,
+      expectations: selectExpectation(scenario, checker),
+      // The points count on the whole script of a classic testcase.
+      grading: undefined,
+      ...(checker !== 'state' && { checksState: undefined }),
+    });
   // The length of the JSON serves as the measure of progress.
   for (let previousLength = Number.POSITIVE_INFINITY; ; ) {
     for (const pass of isLiveness ? FAULT_PASSES : passes) pass(search);

@@ -47,6 +47,7 @@ export function buildScenario(parsedFile: ScenarioFile, seed: number, measured?:
     why: file.why,
     source: file.source,
     grading: file.grading,
+    ...(file.checkState && { checksState: true }),
     seed,
     profile: file.profile,
     settings: mergeSettings(file),

@@ -111,6 +111,19 @@ export const PROTOCOL_CHECKERS: readonly CheckerName[] = [
   ...WORKLOAD_NAMES,
 ];
 
+/** Checkers that work for an own node. They need neither versions nor a deadline of the built-in store. */
+export const OWN_NODE_CHECKERS: readonly CheckerName[] = [
+  'all-answered',
+  'expected-reads',
+  'no-fabricated-value',
+  'one-outcome',
+  'quorum-arithmetic',
+  'quorum-reads',
+  'register',
+  'ring-agreement',
+  'staleness',
+];
+
 /** Checkers that always run for scenarios with `services`, whether or not `expect` lists them. */
 export const REQUIRED_SERVICE_CHECKERS: readonly CheckerName[] = ['always'];
 

@@ -1,6 +1,9 @@
 import type { Handlers, NodeContext } from './protocol.ts';
 import type { ProgramRunner } from './stepped-program.ts';
 
+/** The object `settings` that an own node exports, or some of its values. */
+export type NodeSettings = Readonly<Record<string, unknown>>;
+
 /** The custom protocol that a scenario names. */
 export interface CustomProtocol {
   /** The source file or, if `speaks` is set, the command line. Paths are relative to the scenario's folder. */
@@ -15,6 +18,8 @@ export interface CustomProtocol {
   readonly runner?: ProgramRunner;
   /** Makes an uncaught exception crash the node, not end the run. `restart` is the ticks until it restarts. */
   readonly onError?: 'crash' | { readonly restart: number };
+  /** Set by `--protocol`, with the values of `--set`. `file` then counts from the working directory. */
+  readonly ownNode?: { readonly settings: NodeSettings };
   /** The loaded code of `file`. Attached just before the run; not part of the scenario file. */
   readonly program?: LoadedCode;
 }
@@ -43,7 +48,7 @@ export interface LoadedCode {
 /** A loaded custom protocol, with optional hooks for running its code in a sandbox. */
 export interface ProtocolProgram extends LoadedCode {
   /** Starts one node and returns its handlers. */
-  readonly start: (node: NodeContext) => Handlers;
+  readonly start: (node: NodeContext, settings?: NodeSettings) => Handlers;
   /** Runs one step of a node, then drains its pending promise callbacks. Absent if the program uses no promises. */
   readonly runStep?: (node: NodeRuntime, step: () => void) => void;
   /** `JSON.parse` that creates its objects in the program's own JavaScript context. */

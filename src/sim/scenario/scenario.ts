@@ -27,8 +27,10 @@ export interface Scenario {
   readonly source: string;
   /** Which grader scores the run, for classic (`.conf`) testcases. */
   readonly grading: ClassicGrading | undefined;
-  /** Set for the fixed script of a `.conf` file: the run also fails if its nodes reach an impossible state. */
+  /** Set for a `.conf` file, and by `checkState`: the run also fails if its nodes reach an impossible state. */
   readonly checksState?: true | undefined;
+  /** Whether the run also measures its costly facts. Not part of a scenario file. */
+  readonly isExperiment?: true;
   readonly seed: number;
   /** Reseeds the run from some tick on, to explore what else could have happened. */
   readonly future?: Future;

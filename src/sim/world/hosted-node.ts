@@ -1,4 +1,6 @@
 import type { NodeId, Tick, Ticks, Timer } from '../../base/lib/numbers.ts';
+import type { Key } from '../../base/model/ids.ts';
+import type { StoredRecord } from '../../base/model/record.ts';
 import type { PlacedRecord } from '../trace/event.ts';
 import type { AnyLogEntry, AnyMessage, AnyNote } from '../trace/kinds.ts';
 
@@ -7,6 +9,8 @@ import type { AnyLogEntry, AnyMessage, AnyNote } from '../trace/kinds.ts';
  * protocol. All hosts in a simulation use the same implementation.
  */
 export interface HostedNode {
+  /** Set for a node of the built-in store, and for an own node. */
+  readonly store?: StoreView | undefined;
   /** Handles startup, a timer or a completed disk write. */
   step(input: HostInput): void;
   /** Handles a message from another node. */
@@ -47,6 +51,19 @@ export interface HostEffects {
   snapshot(upTo: number, entries: readonly AnyLogEntry[]): void;
   /** Records a diagnostic event in the trace. Does not affect the run. */
   note(note: AnyNote): void;
+}
+
+/** A record as an observer sees it. Only those of the built-in store have a version. */
+export type VisibleRecord = Pick<StoredRecord, 'value'> & Partial<Pick<StoredRecord, 'version'>>;
+
+/** What an observer can read of a node of a key-value store, without changing the run. */
+export interface StoreView<Record extends VisibleRecord = VisibleRecord> {
+  readonly id: NodeId;
+  /** Returns the members of its ring in ascending order, including itself. */
+  members(): Int32Array;
+  allKeys(): readonly Key[];
+  getRecord(key: Key): Record | undefined;
+  getReplicas(key: Key): readonly NodeId[];
 }
 
 export interface NodeView {

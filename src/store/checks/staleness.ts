@@ -1,3 +1,4 @@
+import { must } from '../../base/lib/assert.ts';
 import { formatCount } from '../../base/lib/words.ts';
 import type { Key } from '../../base/model/ids.ts';
 import type { Version } from '../../base/model/version.ts';
@@ -6,6 +7,7 @@ import { getReadValue } from '../../check/trace/trace-index.ts';
 import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
 import { broken, holds, undecided } from '../../check/verdict.ts';
 import type { Decision, StoreRequest, StoreTrace } from './store-trace.ts';
+import { WriteHistory } from './write-history.ts';
 import { compareVersions } from './writes.ts';
 
 export interface StalenessOptions {
@@ -28,7 +30,7 @@ interface CompletedWrite {
 interface StaleRead {
   readonly read: StoreRequest;
   /** The first acknowledged write that superseded the returned value. */
-  readonly write: CompletedWrite;
+  readonly write: Pick<CompletedWrite, 'request'>;
   readonly ageTicks: number;
 }
 
@@ -37,7 +39,7 @@ interface StaleRead {
  * before the read was requested. Its age is the time from the first such acknowledgment to the request.
  * Finding no value is not stale if the key may have been deleted or may have expired.
  *
- * Needs the versions that coordinators record with their decisions.
+ * It uses the versions that coordinators record with their decisions. An own node has none, and is judged by values.
  */
 export function checkStaleness(trace: StoreTrace, { maxAgeTicks }: StalenessOptions): Judgement {
   const { reads: readCount, stale: staleReads } = measureStaleness(trace);
@@ -63,6 +65,7 @@ export function measureStaleness(
   readonly stale: readonly StaleRead[];
 } {
   const writes = collectWrites(trace);
+  const staleByValue = writes.size === 0 ? findStaleValues(trace, mayBeLost) : undefined;
   let reads = 0;
   const stale: StaleRead[] = [];
   for (const read of trace.requests.values()) {
@@ -70,10 +73,35 @@ export function measureStaleness(
     const outcome = read.replied[0]?.event.outcome;
     if (outcome === undefined || getReadValue(outcome) === undefined) continue;
     reads += 1;
-    const staleRead = measureRead(read, writes, trace, mayBeLost);
+    const staleRead = staleByValue ? staleByValue.get(read) : measureRead(read, writes, trace, mayBeLost);
     if (staleRead !== undefined) stale.push(staleRead);
   }
   return { reads, stale };
+}
+
+function findStaleValues(
+  { requests }: StoreTrace,
+  mayBeLost: MayBeLost,
+): ReadonlyMap<StoreRequest, StaleRead> {
+  const history = new WriteHistory();
+  const stale = new Map<StoreRequest, StaleRead>();
+  const events = [...requests.values()].flatMap(({ requested, replied }) => [...requested, ...replied]);
+  for (const { event } of events.sort((a, b) => a.position - b.position)) {
+    history.add(event);
+    const read = must(requests.get(event.request), 'a request');
+    const [began] = read.requested;
+    if (event.kind !== 'replied' || began?.event.operation.kind !== 'read') continue;
+    const value = getReadValue(event.outcome);
+    if (value === undefined) continue;
+    for (const { request: id, endTick } of history.listNewerWrites(began.event.operation.key, value)) {
+      const request = must(requests.get(id), 'a write');
+      if (must(request.replied[0], 'a reply').position > began.position || mayBeLost(request, event.tick))
+        continue;
+      stale.set(read, { read, write: { request }, ageTicks: began.event.tick - endTick });
+      break;
+    }
+  }
+  return stale;
 }
 
 function collectWrites(trace: StoreTrace): ReadonlyMap<Key, readonly CompletedWrite[]> {

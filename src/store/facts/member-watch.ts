@@ -14,7 +14,13 @@ export interface Outage {
 
 type MemberFigures = Pick<
   RunFigures,
-  'falseRemovals' | 'crashes' | 'unnoticedCrashes' | 'detectionTicks' | 'repairTicks'
+  | 'falseRemovals'
+  | 'crashes'
+  | 'unnoticedCrashes'
+  | 'detectionTicks'
+  | 'repairTicks'
+  | 'joinTicks'
+  | 'unawareNodes'
 >;
 
 /** Follows which nodes run, and whom their failure detectors take for members. */
@@ -29,6 +35,8 @@ export class MemberWatch {
   readonly #startTicks: number[] = [];
   readonly #outages: Outage[] = [];
   readonly #openOutages = new Map<NodeId, Outage>();
+  /** The node whose first start came last, and when each of the others first added it. */
+  #newest = { node: 0, tick: 0, joinTicks: new Map<number, number>() };
   #runningCount = 0;
   /** The ticks of all crashes minus those of all starts. */
   #uptimeOffset = 0;
@@ -47,6 +55,7 @@ export class MemberWatch {
     }
     this.#openOutages.delete(node);
     this.#memberBits[node] = [];
+    if (this.#startTicks[node] === undefined) this.#newest = { node, tick, joinTicks: new Map() };
     this.#startTicks[node] = tick;
     this.#runningCount += 1;
     this.#uptimeOffset -= tick;
@@ -70,6 +79,8 @@ export class MemberWatch {
     const bits = this.#memberBits[observer] ?? [];
     while (bits.length <= member >> 4) bits.push(0);
     bits[member >> 4] = (bits[member >> 4] ?? 0) | (1 << (member & 15));
+    if (member === this.#newest.node && !this.#newest.joinTicks.has(observer))
+      this.#newest.joinTicks.set(observer, tick);
     this.joinCount += 1;
     this.lastChangeTick = tick;
   }
@@ -108,6 +119,17 @@ export class MemberWatch {
       unnoticedCrashes,
       detectionTicks: detectionTicks < 0 ? null : detectionTicks,
       repairTicks: repairTicks < 0 ? null : repairTicks,
+      ...this.#measureJoin(),
+    };
+  }
+
+  /** A node that crashes before all have heard of it says nothing about the speed of gossip. */
+  #measureJoin(): Pick<RunFigures, 'joinTicks' | 'unawareNodes'> {
+    const { node, tick, joinTicks } = this.#newest;
+    const unaware = this.#memberBits.filter((bits, id) => bits && id !== node && !joinTicks.has(id));
+    return {
+      joinTicks: unaware.length > 0 || joinTicks.size === 0 ? null : Math.max(...joinTicks.values()) - tick,
+      unawareNodes: this.#memberBits[node] === undefined ? 0 : unaware.length,
     };
   }
 

@@ -79,7 +79,7 @@ export function findMisplacedKey(
   return report('a replica lacks its copy', `node ${lacking} has ${state}${since}`);
 }
 
-function formatNodes(nodes: readonly number[]): string {
+export function formatNodes(nodes: readonly number[]): string {
   if (nodes.length === 0) return 'no node';
   return `${nodes.length === 1 ? 'node' : 'nodes'} ${joinWithAnd(nodes.map(String))}`;
 }

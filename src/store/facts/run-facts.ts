@@ -35,6 +35,21 @@ export interface RunFigures extends KeyFigures {
   readonly largestRingShare: number | null;
   /** The largest part of all copies that one node holds. */
   readonly largestKeyShare: number | null;
+  /** The time from the start of the newest node until all running nodes had added it. */
+  readonly joinTicks?: number | null;
+  /** The running nodes that have never added it. */
+  readonly unawareNodes?: number;
+
+  // Only an experiment measures the rest.
+
+  /** Of the reads with a result, those that missed a write which was acknowledged before they began. */
+  readonly staleReadShare?: number | null;
+  /** The median and the 99th percentile of the time that a successful request took. */
+  readonly readTicksP50?: number | null;
+  readonly readTicksP99?: number | null;
+  readonly writeTicksP50?: number | null;
+  readonly writeTicksP99?: number | null;
+  readonly bytesPerNodeTick?: number;
 }
 
 /** A state that no correct node can reach. */
@@ -45,18 +60,20 @@ export interface StateViolation {
   readonly why: string;
 }
 
-/** What has become of a simulated run of the built-in store. */
+/** What has become of a simulated run of the built-in store or of an own node. */
 export interface RunFacts {
   readonly figures: RunFigures;
-  readonly settings: Pick<Settings, 'replicas' | 'quorum' | 'knockEveryRounds'>;
+  readonly settings: Pick<Settings, 'replicas'> & Partial<Pick<Settings, 'quorum' | 'knockEveryRounds'>>;
   /** Whether there are more groups than the scenario has clusters. */
   readonly isSplit: boolean;
+  /** Whether an own node places keys otherwise than the built-in one, so that nobody can draw its ring. */
+  readonly hasOtherRing?: boolean;
   /** The sizes of the rings, the largest first. */
   readonly ringSizes: readonly number[];
   /** The crashes that took the last copies of the lost keys. Empty unless crashes explain every loss. */
   readonly fatalCrashes: readonly { readonly node: NodeId; readonly tick: number }[];
-  /** Only the state of a `.conf` run is checked. */
+  /** Only the state of a `.conf` run, or of a scenario with `checkState`, is checked. */
   readonly violations: readonly StateViolation[];
-  /** Set for a `.conf` run with keys whose ring has not settled, so that their places could not be checked. */
-  readonly isPlacementUnchecked: boolean;
+  /** Why some of those checks could not be applied. */
+  readonly unchecked?: 'unsettled' | 'restarted' | 'short' | undefined;
 }

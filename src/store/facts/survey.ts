@@ -2,15 +2,12 @@
 
 import { mixHash } from '../../base/lib/hash.ts';
 import type { Key, NodeId } from '../../base/model/ids.ts';
-import type { StoredRecord } from '../../base/model/record.ts';
 import { addToList, getOrAdd } from '../../check/collections.ts';
-import type { Node } from '../node/node.ts';
+import type { StoreView, VisibleRecord } from '../../sim/world/hosted-node.ts';
 
-export type SurveyedNode = Pick<Node, 'id' | 'members' | 'allKeys' | 'getRecord' | 'getReplicas'>;
-
-export interface Copy {
-  readonly holder: SurveyedNode;
-  readonly record: StoredRecord;
+export interface Copy<Record extends VisibleRecord = VisibleRecord> {
+  readonly holder: StoreView<Record>;
+  readonly record: Record;
 }
 
 /** A member list, and the running nodes that have it. */
@@ -19,16 +16,18 @@ export interface SharedRing {
   readonly nodes: NodeId[];
 }
 
-export interface Survey {
-  readonly nodes: readonly SurveyedNode[];
+export interface Survey<Record extends VisibleRecord = VisibleRecord> {
+  readonly nodes: readonly StoreView<Record>[];
   /** The ring that most nodes have comes first. */
   readonly rings: readonly SharedRing[];
-  readonly copies: ReadonlyMap<Key, readonly Copy[]>;
+  readonly copies: ReadonlyMap<Key, readonly Copy<Record>[]>;
 }
 
-export function surveyNodes(nodes: readonly SurveyedNode[]): Survey {
+export function surveyNodes<Record extends VisibleRecord>(
+  nodes: readonly StoreView<Record>[],
+): Survey<Record> {
   const ringsByHash = new Map<number, SharedRing[]>();
-  const copies = new Map<Key, Copy[]>();
+  const copies = new Map<Key, Copy<Record>[]>();
   for (const holder of nodes) {
     const members = holder.members();
     const candidates = getOrAdd(ringsByHash, members.reduce(mixHash, members.length), () => []);

@@ -3,11 +3,13 @@ import type { Operation, OperationResult } from '../../base/model/operation.ts';
 import type { StoredRecord } from '../../base/model/record.ts';
 import { compareVersion, type Version } from '../../base/model/version.ts';
 import { addToList } from '../../check/collections.ts';
+import type { StoreView } from '../../sim/world/hosted-node.ts';
 import type { Note } from '../node/note.ts';
 import type { Settings } from '../node/settings.ts';
 import type { StateViolation } from './run-facts.ts';
-import type { Survey, SurveyedNode } from './survey.ts';
+import type { Survey } from './survey.ts';
 
+type SurveyedNode = StoreView<StoredRecord>;
 type OperationNote = Extract<Note, { readonly kind: 'operation-judged' | 'operation-decided' }>;
 
 /** A replica's claim that it has stored a client's write. */
@@ -27,7 +29,7 @@ interface Acknowledgement {
 export class WriteAudit {
   readonly #violations: StateViolation[] = [];
   readonly #operations = new Map<RequestId, Operation>();
-  readonly #decisions = new Map<RequestId, OperationNote>();
+  readonly #decisions = new Map<RequestId, readonly [OperationNote, coordinator: SurveyedNode]>();
   readonly #replies = new Map<RequestId, OperationResult>();
   readonly #acknowledgements = new Map<Key, Acknowledgement[]>();
   /** An eviction can come between storing a write and acknowledging it. */
@@ -47,7 +49,7 @@ export class WriteAudit {
   }
 
   addNote(note: Note, node: SurveyedNode, tick: number): void {
-    if (note.kind === 'operation-decided') this.#decisions.set(note.request, note);
+    if (note.kind === 'operation-decided') this.#decisions.set(note.request, [note, node]);
     else if (note.kind === 'operation-judged') this.#addReplicaResult(note, node, tick);
     else if (note.kind === 'record-evicted') this.#evictedKeys.add(note.key);
     else if (
@@ -58,7 +60,7 @@ export class WriteAudit {
       this.#release(note.key, node.id);
   }
 
-  listViolations({ nodes, copies }: Survey): readonly StateViolation[] {
+  listViolations({ nodes, copies }: Survey<StoredRecord>): readonly StateViolation[] {
     const violations = [...this.#violations];
     const running = new Set(nodes);
     for (const [key, acknowledgements] of this.#acknowledgements)
@@ -74,7 +76,7 @@ export class WriteAudit {
               why: `node ${holder.id} holds ${formatRecord(record)} for ${key}, but that version is ${formatRecord(acknowledgement)}`,
             });
       }
-    return [...violations, ...this.#listWrongReplies(), ...this.#listDeniedWrites()];
+    return [...violations, ...this.#listWrongReplies(running), ...this.#listDeniedWrites()];
   }
 
   #addReplicaResult(
@@ -99,11 +101,19 @@ export class WriteAudit {
   #explainIfMissing(write: Acknowledgement, verb: 'held' | 'ends with'): string | undefined {
     const { replica, tick, operation, version, value } = write;
     const record = replica.getRecord(operation.key);
+    if (record === undefined && this.#isDeletedSince(write)) return undefined;
     const order = record === undefined ? -1 : compareVersion(record.version, version);
     const hasValue = record?.value === value;
     if (order > 0 || (order === 0 && hasValue) || this.#evictedKeys.has(operation.key)) return undefined;
     const held = hasValue ? 'an older version' : `${formatRecord(record)} instead of ${formatRecord(write)}`;
     return `node ${replica.id} acknowledged the ${operation.kind} of ${operation.key} at tick ${tick}, but ${verb} ${held}`;
+  }
+
+  /** A delete may erase the entry, instead of leaving a tombstone. */
+  #isDeletedSince(write: Acknowledgement): boolean {
+    return [write, ...(this.#acknowledgements.get(write.operation.key) ?? [])].some(
+      ({ value, version }) => value === null && compareVersion(version, write.version) >= 0,
+    );
   }
 
   /** A write that a replica has stored may still be read, so its client must be told `ok` or `unknown`. */
@@ -118,11 +128,12 @@ export class WriteAudit {
   }
 
   /** Points count the coordinator's line in the log, which says nothing of what the client got. */
-  *#listWrongReplies(): Iterable<StateViolation> {
-    for (const [request, { verb, key, success, value }] of this.#decisions) {
+  *#listWrongReplies(running: ReadonlySet<SurveyedNode>): Iterable<StateViolation> {
+    for (const [request, [{ verb, key, success, value }, coordinator]] of this.#decisions) {
       const reply = this.#replies.get(request);
       const isRight = reply?.kind === 'ok' ? success && (verb !== 'read' || reply.value === value) : !success;
-      if (isRight && reply !== undefined) continue;
+      // A coordinator may crash between its line and its reply.
+      if (reply === undefined ? !running.has(coordinator) : isRight) continue;
       const logged = success && verb === 'read' ? `'${value}'` : success ? 'a success' : 'a failure';
       const replied =
         reply?.kind === 'ok' && verb === 'read' ? `'${reply.value}'` : (reply?.kind ?? 'no reply');
@@ -132,7 +143,7 @@ export class WriteAudit {
   }
 }
 
-function formatRecord(record: Pick<StoredRecord, 'value'> | undefined): string {
+export function formatRecord(record: Pick<StoredRecord, 'value'> | undefined): string {
   if (record === undefined) return 'no record';
   return record.value === null ? 'a tombstone' : `'${record.value}'`;
 }

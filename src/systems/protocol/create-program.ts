@@ -1,5 +1,5 @@
 import type { NodeContext, Protocol, ProtocolClass } from '../../sim/scenario/protocol.ts';
-import type { ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
+import type { NodeSettings, ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
 import { CustomProtocolError } from '../sandbox/custom-protocol-error.ts';
 import { createGlobals, type Globals, type SimulatedEnvironment } from '../sandbox/globals/create-globals.ts';
 import { EventLoop } from '../sandbox/globals/event-loop.ts';
@@ -47,6 +47,11 @@ export function getProtocol(exports: unknown, name: string): unknown {
   return name === 'default' && typeof exports === 'function' ? exports : (exports as Globals)[name];
 }
 
+export function getSettings(exports: unknown): NodeSettings {
+  const { settings } = exports as Globals;
+  return typeof settings === 'object' && settings !== null ? (settings as NodeSettings) : {};
+}
+
 /**
  * Wraps a bundled custom protocol so that the simulator can run it. Each node gets its own evaluation of the
  * bundle, and the clock, randomness and promises are those of the node that is currently running.
@@ -82,11 +87,14 @@ export function createProgram(
   };
   return {
     readExports: evaluate,
-    start: (node) =>
-      startProtocol(
-        getProtocol(evaluate(), exportName) as Protocol | ProtocolClass,
+    start: (node, settings) => {
+      const exports = evaluate();
+      Object.assign(getSettings(exports), settings);
+      return startProtocol(
+        getProtocol(exports, exportName) as Protocol | ProtocolClass,
         adaptContext(node, promise, loop, realm),
-      ),
+      );
+    },
     runStep: (node, callback) => {
       loop.node = node;
       try {

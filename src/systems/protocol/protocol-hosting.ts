@@ -8,6 +8,7 @@ import type { Hosting } from '../../sim/world/hosting.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 import type { World } from '../../sim/world/world.ts';
 import { ProtocolNode } from './protocol-node.ts';
+import type { ProtocolNodeOptions } from './protocol-runtime.ts';
 import type { Progress, WatchedHosting } from './time-limit.ts';
 
 /**
@@ -49,6 +50,7 @@ export class ProtocolHosting implements Hosting<ProtocolNode>, WatchedHosting {
     const options = {
       host,
       recovered,
+      readClock: () => host.clock.read(this.#world.now),
       hostNumbers: hosts.map(({ number }) => number),
       getNodeId: (otherHost: number) => this.#world.host(otherHost).nodeId,
       getHostNumber: (nodeId: number) => hostNumber(nodeId, hosts.length),
@@ -60,6 +62,10 @@ export class ProtocolHosting implements Hosting<ProtocolNode>, WatchedHosting {
       crash: this.#onError === undefined ? undefined : () => this.#crash(host),
       parseJson: this.#program.parseJson ?? JSON.parse,
     };
-    return new ProtocolNode(this.#program, options, now);
+    return this.createNode(this.#program, options, now);
+  }
+
+  protected createNode(program: ProtocolProgram, options: ProtocolNodeOptions, now: Tick): ProtocolNode {
+    return new ProtocolNode(program, options, now);
   }
 }

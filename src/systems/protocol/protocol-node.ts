@@ -24,13 +24,13 @@ const MAX_MESSAGES_TO_SELF = 10_000;
 export class ProtocolNode implements ServingNode {
   readonly #program: ProtocolProgram;
   readonly #options: ProtocolNodeOptions;
-  readonly #runtime: ProtocolRuntime;
+  protected readonly runtime: ProtocolRuntime;
   #handlers: Handlers = {};
 
   constructor(program: ProtocolProgram, options: ProtocolNodeOptions, now: Tick) {
     this.#program = program;
     this.#options = options;
-    this.#runtime = new ProtocolRuntime(options, now);
+    this.runtime = new ProtocolRuntime(options, now);
   }
 
   step(input: HostInput): void {
@@ -51,13 +51,13 @@ export class ProtocolNode implements ServingNode {
   /** Called at the end of the run. Throws a `CustomProtocolError` if an `eventually` never became true. */
   checkEventually(): void {
     this.#withErrorContext(() => {
-      const error = this.#runtime.assertions.pollEventually();
+      const error = this.runtime.assertions.pollEventually();
       if (error !== undefined) throw error;
     });
   }
 
   timerName(timer: Timer): string {
-    return this.#runtime.timerName(timer);
+    return this.runtime.timerName(timer);
   }
 
   getStateJson(): string | undefined {
@@ -69,12 +69,32 @@ export class ProtocolNode implements ServingNode {
 
   /** Returns the members that the protocol has reported. Its records are opaque to the simulator. */
   view(): NodeView {
-    return { members: this.#runtime.members(), records: [] };
+    return { members: this.runtime.members(), records: [] };
+  }
+
+  /** Calls handlers between two steps. They may only read. */
+  protected inspect<T>(read: (handlers: Handlers) => T): T {
+    const { host, progress, readClock } = this.#options;
+    progress.host = host.number;
+    this.runtime.now = readClock();
+    progress.now = this.runtime.now;
+    this.runtime.isInspected = true;
+    let result: T | undefined;
+    try {
+      this.#withErrorContext(() =>
+        this.#runWithPromises(() => {
+          result = read(this.#handlers);
+        }),
+      );
+    } finally {
+      this.runtime.isInspected = false;
+    }
+    return result as T;
   }
 
   #runStep(now: Tick, callback: () => void): void {
-    this.#runtime.now = now;
-    this.#runtime.isStepping = true;
+    this.runtime.now = now;
+    this.runtime.isStepping = true;
     const { host, progress } = this.#options;
     // For the watchdog, which reports where a run hangs.
     progress.steps += 1;
@@ -85,12 +105,12 @@ export class ProtocolNode implements ServingNode {
         this.#runWithPromises(callback);
         this.#deliverMessagesToSelf();
         // A condition that is still false is no error until the run ends.
-        this.#runtime.assertions.pollEventually();
+        this.runtime.assertions.pollEventually();
       });
     } catch (error) {
       this.#crashOrRethrow(error);
     }
-    this.#runtime.isStepping = false;
+    this.runtime.isStepping = false;
   }
 
   /**
@@ -108,7 +128,7 @@ export class ProtocolNode implements ServingNode {
   /** Runs the callback, and then the promise jobs that it queued. */
   #runWithPromises(callback: () => void): void {
     if (this.#program.runStep === undefined) callback();
-    else this.#program.runStep(this.#runtime, callback);
+    else this.#program.runStep(this.runtime, callback);
   }
 
   /** Runs the callback, and rethrows its error with the node, the tick and the source location added. */
@@ -118,14 +138,14 @@ export class ProtocolNode implements ServingNode {
     } catch (error) {
       throw addErrorContext(error, this.#program, {
         host: this.#options.host.number,
-        hostAndTime: `node ${this.#options.host.number}, tick ${this.#runtime.now}`,
+        hostAndTime: `node ${this.#options.host.number}, tick ${this.runtime.now}`,
       });
     }
   }
 
   #deliverMessagesToSelf(): void {
     for (let deliveredCount = 0; ; deliveredCount += 1) {
-      const text = this.#runtime.takeMessageToSelf();
+      const text = this.runtime.takeMessageToSelf();
       if (text === undefined) return;
       if (deliveredCount === MAX_MESSAGES_TO_SELF)
         throw new CustomProtocolError('the node keeps sending messages to itself in an endless loop');
@@ -141,14 +161,14 @@ export class ProtocolNode implements ServingNode {
       case 'elapsed':
         return this.#handleTimer(input.timer);
       case 'appended':
-        return this.#runtime.handleDurable(input.index);
+        return this.runtime.handleDurable(input.index);
       case 'snapshotted':
         return assert(false, 'a custom protocol makes no snapshots');
     }
   }
 
   #handleTimer(timer: Timer): void {
-    const callback = this.#runtime.takeTimerCallback(timer);
+    const callback = this.runtime.takeTimerCallback(timer);
     if (callback !== undefined) callback();
     else if (this.#handlers.elapsed === undefined) this.#checkSpelling('elapsed');
     else this.#requireSynchronous(this.#handlers.elapsed(this.timerName(timer)));
@@ -179,7 +199,7 @@ export class ProtocolNode implements ServingNode {
   }
 
   #startProtocol(): Handlers {
-    const handlers: unknown = this.#program.start(this.#runtime.createContext());
+    const handlers: unknown = this.#program.start(this.runtime.createContext());
     if (typeof handlers !== 'object' || handlers === null || 'then' in handlers)
       throw new CustomProtocolError(
         'the protocol returned no handlers; return an object of handlers synchronously, or export a class with handler methods',
@@ -193,7 +213,7 @@ export class ProtocolNode implements ServingNode {
   }
 
   #handleOperation({ request, operation }: BatchedRequest): void {
-    this.#runtime.addRequest(request);
+    this.runtime.addRequest(request);
     if (this.#handlers.requested !== undefined) {
       // A copy in the program's own JavaScript context, so that it cannot change the traced operation.
       const parsed = this.#options.parseJson(JSON.stringify(operation)) as Operation;
@@ -201,7 +221,7 @@ export class ProtocolNode implements ServingNode {
       return;
     }
     this.#checkSpelling('requested');
-    this.#runtime.reply(request, UNAVAILABLE);
+    this.runtime.reply(request, UNAVAILABLE);
   }
 
   /** Throws if a handler returned a real promise, which would continue outside of the simulator's control. */

@@ -24,9 +24,10 @@ export interface ProtocolNodeOptions {
   readonly getHostNumber: (nodeId: NodeId) => number;
   /** What the node read from its disk on startup. */
   readonly recovered: Recovery;
+  readonly readClock: () => Tick;
   readonly dice: Dice;
   readonly effects: HostEffects;
-  readonly requests: RequestQueue;
+  readonly requests: Pick<RequestQueue, 'reply' | 'replyKeys'>;
   readonly progress: Progress;
   /** Crashes the host after the program throws. Undefined if such an error aborts the run instead. */
   readonly crash: (() => void) | undefined;
@@ -51,6 +52,8 @@ export class ProtocolRuntime implements NodeRuntime {
   now: Tick;
   /** Whether the node is executing a step. Side effects at any other time throw. */
   isStepping = false;
+  /** Whether an observer is calling the node between its steps. Its output is then discarded. */
+  isInspected = false;
   /** An `always` can be reached outside of a step, from an `eventually` condition. Nothing can be traced then. */
   readonly assertions = new AssertionLog(() => (this.isStepping ? this.#options.effects : undefined));
   readonly #options: ProtocolNodeOptions;
@@ -102,6 +105,7 @@ export class ProtocolRuntime implements NodeRuntime {
   }
 
   random(bound: number): number {
+    if (this.isInspected) this.assertStepping();
     if (!(Number.isInteger(bound) && bound >= 1 && bound <= MAX_RANDOM))
       throw new CustomProtocolError(`a random number below ${bound}; allowed: 1 to ${MAX_RANDOM}`);
     return this.#options.dice.below(bound);
@@ -109,7 +113,7 @@ export class ProtocolRuntime implements NodeRuntime {
 
   /** Records a line of the protocol's output in the trace. */
   note(text: string): void {
-    this.#effects.note({ kind: 'said', text: formatText(text) });
+    if (!this.isInspected) this.#effects.note({ kind: 'said', text: formatText(text) });
   }
 
   /** The members that the protocol has reported, ascending. */
@@ -140,7 +144,7 @@ export class ProtocolRuntime implements NodeRuntime {
     const outcome = parseAnswer(answer);
     // Ignore duplicate replies, and replies to requests from before a restart.
     if (!this.#pendingRequests.delete(request)) return;
-    this.#assertStepping();
+    this.assertStepping();
     this.#options.requests.reply(this.#options.host, request as RequestId, outcome);
   }
 
@@ -209,11 +213,15 @@ export class ProtocolRuntime implements NodeRuntime {
 
   /** The host's effects. Going through this getter rejects any side effect outside of a step. */
   get #effects(): HostEffects {
-    this.#assertStepping();
+    this.assertStepping();
     return this.#options.effects;
   }
 
-  #assertStepping(): void {
+  assertStepping(): void {
+    if (this.isInspected)
+      throw new CustomProtocolError(
+        'replicas and records must only read the state of the node, and use no randomness',
+      );
     if (!this.isStepping) throw new CustomProtocolError('a node acted by itself, outside of its handlers');
   }
 

@@ -4,10 +4,12 @@ import type { ServingNode } from '../../sim/clients/serving-node.ts';
 import type { LoadedCode } from '../../sim/scenario/protocol-program.ts';
 import type { Recorder } from '../../sim/trace/recorder.ts';
 import type { Simulation } from '../../sim/world/simulation.ts';
-import { CustomProtocolError } from '../sandbox/custom-protocol-error.ts';
+import { CustomProtocolError, type ErrorOrigin } from '../sandbox/custom-protocol-error.ts';
 
 /** The wall-clock limit for one tick. Most take under 1 ms, so exceeding it indicates an infinite loop. */
 const TICK_LIMIT_MS = 1_200;
+/** The limit for loading a file, and for the last look at all keys of an own node. */
+const CALL_LIMIT_MS = 3_000;
 /** Extra time per node, since all nodes can run in the same tick, and each loads its code on startup. */
 const EXTRA_MS_PER_NODE = 100;
 /** While no node runs, the wall clock is read only once per this many ticks. */
@@ -130,11 +132,32 @@ function locateLoop(
 ): CustomProtocolError {
   while (replay.world.now < tick) replay.playTick();
   const origin = { host, hostAndTime: getHosting(replay).formatHostAndTime(host, now) };
-  const location = locateEndlessLoop?.(() => replay.playTick());
+  return createLoopError(
+    locateEndlessLoop?.(() => replay.playTick()),
+    { origin },
+  );
+}
+
+/** Runs a user's code outside of a tick, and throws if that does not end. `work` may be called twice. */
+export function callWithTimeLimit(
+  { runWithTimeLimit = runWithoutTimeLimit, locateEndlessLoop }: LoadedCode,
+  work: () => void,
+  findOrigin?: () => ErrorOrigin,
+  nodeCount = 1,
+): void {
+  if (runWithTimeLimit(work, CALL_LIMIT_MS + EXTRA_MS_PER_NODE * nodeCount)) return;
+  const location = locateEndlessLoop?.(work);
+  if (location !== undefined) throw createLoopError(location, findOrigin ? { origin: findOrigin() } : {});
+}
+
+function createLoopError(
+  location: string | undefined,
+  facts: { readonly origin?: ErrorOrigin },
+): CustomProtocolError {
   // Undefined means that the replayed tick finished. An empty string is a loop at an unknown location.
-  if (location === undefined) return new CustomProtocolError(MACHINE_BUSY_MESSAGE, { origin });
+  if (location === undefined) return new CustomProtocolError(MACHINE_BUSY_MESSAGE, facts);
   const problem = `it is in an endless loop${location === '' ? '' : ` (${location})`}`;
-  return new CustomProtocolError(problem, { kind: 'endless-loop', origin, place: location });
+  return new CustomProtocolError(problem, { kind: 'endless-loop', ...facts, place: location });
 }
 
 function getHosting({ world: { hosting } }: Simulation<ServingNode>): WatchedHosting {

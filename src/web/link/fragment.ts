@@ -19,8 +19,16 @@ const VERSION = '1';
 const MAX_NAME_LENGTH = 200;
 
 /** Encodes a run as a URL fragment, including the leading `#`. */
-export async function formatFragment({ file, text, seed, changes, digest }: LinkedRun): Promise<string> {
+export async function formatFragment({
+  file,
+  text,
+  seed,
+  changes,
+  digest,
+  protocol,
+}: LinkedRun): Promise<string> {
   const fields = new URLSearchParams({ v: VERSION, file });
+  if (protocol !== undefined) fields.set('protocol', protocol);
   if (seed !== undefined) fields.set('seed', `${seed}`);
   fields.set('text', await compressText(text));
   if (changes !== '') fields.set('changes', await compressText(changes));
@@ -47,8 +55,10 @@ export async function parseFragment(fragment: string): Promise<LinkedRun | undef
   const digest = fields.get('digest') ?? undefined;
   if (digest !== undefined && !/^[0-9a-f]{16}$/.test(digest))
     throw new InvalidLink('the digest of this link is damaged');
+  const protocol = fields.get('protocol');
   return {
     file,
+    ...(protocol !== null && { protocol }),
     text: await decompress(fields.get('text') ?? ''),
     seed: parseSeed(fields.get('seed')),
     changes: await decompress(fields.get('changes') ?? ''),

@@ -87,13 +87,15 @@ export class UrlSync {
         if (linkHasTime && isLatest()) this.#applyViewState(fragment);
         return;
       }
-      const { file, text, seed, changes, digest } = linkedRun;
-      const request = { file, text, seed, changes: parseChanges(changes) };
+      const { changes, digest, ...testcase } = linkedRun;
+      const request = { ...testcase, changes: parseChanges(changes) };
       if ((await this.#switchToExistingBranch(fragment)) || (await this.#player.open(request, digest))) {
         if (isLatest()) this.#applyViewState(fragment);
         return;
       }
       if (isLatest()) this.linkProblem.value = this.#player.errorMessage.value;
+      // The link to an own node must stay, so that a reload shows the fixed node and not the built-in one.
+      if (request.protocol !== undefined) return;
     } catch (error) {
       if (isLatest()) this.linkProblem.value = error instanceof Error ? error.message : String(error);
     }
@@ -128,12 +130,20 @@ export class UrlSync {
   #formatRun(branch: Branch): Promise<string> {
     const cached = this.#fragmentByBranch.get(branch);
     if (cached !== undefined) return cached;
-    const { file = '', text = '' } = this.#player.request.value ?? {};
+    const { file = '', text = '', protocol } = this.#player.request.value ?? {};
     // A report page embeds a single fixed run, so its URL does not need to encode the run.
     if (!this.#player.runSource.canFork) return Promise.resolve('');
     const { seed, digest } = branch.playback.outcome;
     const changes = branch.changes.length === 0 ? '' : JSON.stringify(branch.changes);
-    const fragment = formatFragment({ file, text, seed, changes, digest });
+    // Each edit of an own node changes the digest.
+    const fragment = formatFragment({
+      file,
+      text,
+      protocol,
+      seed,
+      changes,
+      digest: protocol ? undefined : digest,
+    });
     this.#fragmentByBranch.set(branch, fragment);
     return fragment;
   }

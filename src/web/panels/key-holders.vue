@@ -8,6 +8,7 @@ import { formatValue } from '../../sim/trace/format/name.ts';
 import { usePlayer } from '../player/player.ts';
 import { useAsync } from '../player/use-async.ts';
 import { formatReplicaRole, KeyPlacements } from '../ring/placement.ts';
+import { useNamedReplicas } from '../ring/use-named-replicas.ts';
 import { compareRingViews, getRingView } from '../ring/views.ts';
 import LegibleText from '../style/legible-text.vue';
 
@@ -40,8 +41,10 @@ const newestVersion = computed(
       .sort((a, b) => Number.parseInt(b, 10) - Number.parseInt(a, 10))[0],
 );
 
+const namedReplicas = useNamedReplicas(player, () => player.currentBranch.value);
 /** The key's replicas according to the selected node, or according to most nodes if none is selected. */
 const replicas = computed<readonly number[]>(() => {
+  if (namedReplicas.value !== undefined) return namedReplicas.value;
   const [branch, world, key] = [player.currentBranch.value, player.world.value, player.selectedKey.value];
   if (branch === undefined || world === undefined || key === undefined) return [];
   const [{ rows }, { ring }] = [branch.timeline, branch.playback];

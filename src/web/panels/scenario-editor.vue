@@ -35,7 +35,13 @@ watch(
 
 async function run() {
   if (!canRunTestcases) return;
-  await player.open({ file: FILE_NAME, text: text.value, seed: undefined, changes: [] });
+  await player.open({
+    ...player.request.value,
+    file: FILE_NAME,
+    text: text.value,
+    seed: undefined,
+    changes: [],
+  });
 }
 
 function download() {

@@ -11,12 +11,12 @@ const entries = computed(() => {
   const codes = [currentBranch, comparedBranch].flatMap(({ value }) => [
     ...new Set(value?.playback.log.message),
   ]);
+  const { runsStore, runsOwnNode } = currentBranch.value?.playback ?? {};
   const sentFamilies = codes.filter((code) => code !== NO_MESSAGE).map(familyIndexOf);
   return FAMILIES.filter((family, index) => family === 'lost' || sentFamilies.includes(index)).map(
     (family) => ({
       family,
-      label:
-        family === 'lost' || currentBranch.value?.playback.runsStore ? FAMILY_LABELS[family] : 'delivered',
+      label: family === 'lost' || (runsStore && !runsOwnNode) ? FAMILY_LABELS[family] : 'delivered',
     }),
   );
 });

@@ -43,7 +43,7 @@ const arcLayer = ref<HTMLCanvasElement>();
 const packetLayer = ref<HTMLCanvasElement>();
 const menu = ref<InstanceType<typeof ActionMenu>>();
 const requestDialog = ref<InstanceType<typeof RequestDialog>>();
-const { world, placedNodes, nodes, displayedRing, partitions } = useRingState(player, props);
+const { world, hasPositions, placedNodes, nodes, displayedRing, partitions } = useRingState(player, props);
 
 /** The text in the center: whose view is displayed, or else how many hosts are up. */
 const caption = computed(() => {
@@ -61,7 +61,7 @@ const tokenLines = computed(() =>
 );
 
 const { screenPixelSize, repaint: repaintArcs } = useRingCanvas(arcLayer, (ctx) => {
-  const memberIds = displayedRing.value?.members ?? [];
+  const memberIds = hasPositions.value ? (displayedRing.value?.members ?? []) : [];
   paintRing(ctx, memberIds, props.branch.playback.ring, palette, player.selectedNode.value);
 });
 // Watch the fingerprint, because `displayedRing` is a new object after every event.
@@ -117,7 +117,7 @@ async function openPacketMenu({ currentTarget, clientX, clientY }: MouseEvent) {
         />
         <path class="token-line" :d="tokenLines.join('')" />
         <ReplicaLinks
-          v-if="player.selectedKey.value !== undefined && displayedRing"
+          v-if="player.selectedKey.value !== undefined && displayedRing && hasPositions"
           :selected-key="player.selectedKey.value" :nodes="nodes"
         />
         <RingNodes v-slot="{ node }" :nodes="nodes" @open-menu="openNodeMenu">

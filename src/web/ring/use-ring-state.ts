@@ -15,6 +15,7 @@ import {
 import type { DrawnNode } from './drawn-node.ts';
 import { type PlacedNode, placeNodes } from './layout.ts';
 import { formatReplicaRole, KeyPlacements } from './placement.ts';
+import { useNamedReplicas } from './use-named-replicas.ts';
 import { compareRingViews, getRingView } from './views.ts';
 
 /** Smaller nodes get no warning badge, which would cover them. */
@@ -44,8 +45,13 @@ export function useRingState(
     // Reusing the array avoids recomputing the layout.
     return `${ids}` === `${previousIds}` ? (previousIds ?? ids) : ids;
   });
+  /** The positions of an own node's ring are only known if it uses the built-in one. */
+  const hasPositions = computed(() => !runs.branch.playback.outcome.facts?.hasOtherRing);
   const placedNodes = computed(() =>
-    placeNodes(nodeIds.value, ringPlan.value.tokensPerNode === 1 ? 'by-token' : 'evenly'),
+    placeNodes(
+      nodeIds.value,
+      hasPositions.value && ringPlan.value.tokensPerNode === 1 ? 'by-token' : 'evenly',
+    ),
   );
   const ringViews = computed(() => compareRingViews(world.value, rows.value, ringPlan.value));
   /** The row of the selected node, whose view of the cluster is displayed; -1 if there is none. */
@@ -56,7 +62,9 @@ export function useRingState(
       : getRingView(world.value, rows.value, ringPlan.value, selectedRow.value),
   );
   const placements = computed(() => new KeyPlacements(ringPlan.value));
+  const namedReplicas = useNamedReplicas(player, () => runs.branch);
   const replicas = computed(() => {
+    if (namedReplicas.value !== undefined) return namedReplicas.value;
     const [key, ring] = [player.selectedKey.value, displayedRing.value];
     return key === undefined || ring === undefined ? [] : placements.value.findReplicas(key, ring);
   });
@@ -119,6 +127,7 @@ export function useRingState(
 
   return {
     world,
+    hasPositions,
     placedNodes,
     nodes: computed(() => placedNodes.value.map(createNode)),
     displayedRing,

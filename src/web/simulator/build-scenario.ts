@@ -11,11 +11,11 @@ import type { RunRequest } from './simulator.ts';
  * custom protocol, if any.
  * @throws ScenarioError if the testcase or a change is invalid
  */
-export function buildScenario({ file, text, seed, changes }: RunRequest): Scenario {
+export function buildScenario({ file, text, seed, changes, protocol }: RunRequest): Scenario {
   const { build, baselineNeeds } = readTestcase(text, file, readScenarioFile);
   const scenario = build(
     seed,
     baselineNeeds && measureBaseline(addProgram(build(BASELINE_SEED)), baselineNeeds),
   );
-  return addProgram(changeScenario(scenario, changes));
+  return addProgram(changeScenario(scenario, changes), protocol);
 }

@@ -1,7 +1,8 @@
 import { openSimulation } from '../../runner/run/simulation.ts';
 import { createRecorder } from '../../runner/run/trace.ts';
+import { runsStore } from '../../sim/scenario/own-node.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { ObservedHosting } from '../../store/facts/observed-hosting.ts';
+import { findObserver } from '../../store/facts/store-observer.ts';
 
 export interface CopySample {
   readonly tick: number;
@@ -12,18 +13,19 @@ export interface CopySample {
 /** Enough for every tick of a classic testcase. */
 const MAX_SAMPLES = 800;
 
-/** Simulates a run of the built-in store, and counts copies as its facts do. The last tick is always sampled. */
+/** Simulates a run of a store, and counts copies as its facts do. The last tick is always sampled. */
 export function sampleCopies(scenario: Scenario): readonly CopySample[] {
-  if (scenario.protocol !== undefined) return [];
+  if (!runsStore(scenario)) return [];
   const intervalTicks = Math.ceil(scenario.endTick / MAX_SAMPLES);
   const simulation = openSimulation(scenario, createRecorder());
   const { world } = simulation;
   const samples: CopySample[] = [];
-  while (world.hosting instanceof ObservedHosting && !simulation.isOver) {
+  const observer = findObserver(world);
+  while (observer !== undefined && !simulation.isOver) {
     const tick = world.now;
     simulation.playTick();
     if (tick % intervalTicks === 0 || simulation.isOver)
-      samples.push({ tick, keyCounts: world.hosting.observer.countKeysByCopies() });
+      samples.push({ tick, keyCounts: observer.countKeysByCopies() });
   }
   return samples;
 }

@@ -11,13 +11,16 @@ import type { Finding, RunFindings } from '../../runner/report/recording/finding
 import { explainFinding } from '../../runner/report/recording/finding-story.ts';
 import { type PlayedRun, playScenario } from '../../runner/report/recording/played-run.ts';
 import type { Holding, RecordCounts, StoredRecords } from '../../runner/report/recording/stored-records.ts';
-import { canFollowAllKeys, simulateStoredRecords } from '../../runner/report/recording/stored-records.ts';
+import {
+  canFollowAllKeys,
+  formatVisibleVersion,
+  simulateStoredRecords,
+} from '../../runner/report/recording/stored-records.ts';
 import { createHistoryReport, type HistoryReport } from '../../runner/report/terminal/history-report.ts';
 import { simulateHostState } from '../../runner/run/host-state.ts';
 import { simulate } from '../../runner/run/simulate.ts';
 import { describeEvent } from '../../runner/run/trace.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
-import { formatVersion } from '../../sim/trace/format/name.ts';
 import { buildScenario } from './build-scenario.ts';
 import { type CopySample, sampleCopies } from './sample-copies.ts';
 import type { HostDetail, OpenedRun, RunRequest, Simulator } from './simulator.ts';
@@ -125,10 +128,10 @@ export class Session implements Simulator {
   inspectNode(runId: number, node: number, tick: number): HostDetail | undefined {
     const state = simulateHostState(this.#getRun(runId).scenario, tickOf(tick), nodeId(node));
     if (state === undefined) return undefined;
-    const records = state.records.map(({ key, value, version }) => ({
-      key,
-      value,
-      version: formatVersion(version),
+    const records = state.records.map((record) => ({
+      key: record.key,
+      value: record.value,
+      version: formatVisibleVersion(record),
     }));
     return { ...state, records };
   }

@@ -12,6 +12,8 @@ export interface RunRequest {
   /** The name of the testcase file. Its extension determines how the text is parsed. */
   readonly file: string;
   readonly text: string;
+  /** The file of an own node, which `orrery play` serves. */
+  readonly protocol?: string | undefined;
   /** Overrides the testcase's seed, if set. */
   readonly seed: number | undefined;
   /** Faults to add or remove. An added fault uses the syntax of `faults` in a scenario file. */

@@ -177,7 +177,30 @@ test('a copy that is missing for a reason that the settings allow is only a fact
   });
   t.is(verdict, 'holds');
   t.not(facts?.figures.underReplicatedKeys ?? 0, 0);
-  t.true(run('read', { stabilizeDelayTicks: '600' }).facts?.isPlacementUnchecked);
+  t.is(run('read', { stabilizeDelayTicks: '600' }).facts?.unchecked, 'unsettled');
+});
+
+test('a delete may erase its entry, but may not leave the value', (t) => {
+  const runWith = (onDelete: RecordStore['drop']) =>
+    withBug(
+      RecordStore.prototype,
+      {
+        put(record, effects) {
+          if (record.value === null) onDelete.call(this, record.key, effects);
+          else put.call(this, record, effects);
+        },
+      },
+      () => run('delete'),
+    );
+  t.like(runWith(RecordStore.prototype.drop), { verdict: 'holds', facts: { figures: { deletedKeys: 50 } } });
+  t.true(runWith(() => {}).kinds.includes('a replica has not stored what it acknowledged'));
+});
+
+test('a coordinator may crash between its line in the log and its reply', (t) => {
+  t.deepEqual(
+    run('read', { loss: '0.9', offerRetryTicks: '1', stabilizeStaggerTicks: '40' }, 91172).kinds,
+    [],
+  );
 });
 
 test('an evicted key is not lost', (t) => {

@@ -19,7 +19,7 @@ export interface Failure {
   readonly identity: FailureIdentity;
   /** The identity as text. */
   readonly fingerprint: string;
-  /** The failed checker's result. Undefined if an assertion or a custom protocol error aborted the run. */
+  /** The failed checker's result. Undefined for an impossible state, and if an assertion or a custom protocol error aborted the run. */
   readonly row: JudgedRow | undefined;
   /** Set if something had not happened yet when the run ended, such as the condition of an `eventually`. */
   readonly isLiveness?: true;
@@ -44,6 +44,11 @@ export function identifyRun(scenario: Scenario, checker?: string): Played & { fa
     run.failures = judged.rows
       .filter((row) => row.verdict === 'broken' && row.checker === (checker ?? row.checker))
       .map((row) => ({ ...identifyRow(scenario, row, watched ?? replayLoss(scenario, row)), digest }));
+    const states = (checker ?? 'state') === 'state' ? (judged.facts?.violations ?? []) : [];
+    run.failures = [
+      ...run.failures,
+      ...states.map(({ kind }) => ({ ...createFailure({ checker: 'state', kind }), digest })),
+    ];
   });
   return error === undefined ? run : { ...run, failures: [identifyError(scenario, error)] };
 }

@@ -29,8 +29,7 @@ const FOLDABLE_TEXT = /^\S\P{Cc}{100,}\S$/u;
  */
 export function formatScenario(loadedScenario: Scenario): string {
   assert(findScripts(loadedScenario) === undefined, 'a scenario with scripts is saved only as it was played');
-  // Only a `.conf` file has its state checked, so no field says this.
-  const { checksState: _, ...scenario } = withoutLoadedCode(loadedScenario);
+  const scenario = withoutLoadedCode(loadedScenario);
   const roundTrips = (text: string) =>
     tryCanonicalize(() => parseScenario(text, START.file), scenario.seed) === canonicalize(scenario);
   const readableText = formatInStyle(scenario, 'readable');
@@ -40,10 +39,10 @@ export function formatScenario(loadedScenario: Scenario): string {
   return exactText;
 }
 
-/** Strips the protocol's loaded program and its runner, which exist only at run time. */
-function withoutLoadedCode(scenario: Scenario): Scenario {
-  if (scenario.protocol === undefined) return scenario;
-  const { program: _program, runner: _runner, ...protocol } = scenario.protocol;
+/** Strips the protocol's loaded program and its runner, which exist only at run time, and an own node, which only a flag names. */
+function withoutLoadedCode({ protocol: loaded, ...scenario }: Scenario): Scenario {
+  if (loaded === undefined || loaded.ownNode) return scenario;
+  const { program: _program, runner: _runner, ...protocol } = loaded;
   return { ...scenario, protocol };
 }
 

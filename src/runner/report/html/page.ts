@@ -85,8 +85,19 @@ export function formatPage(content: ReportContent, parts: PageParts): string {
 }
 
 /** Formats the `<meta>` tag from which other commands read the fields that identify the run. */
-export function formatIdentity({ testcase, file, seed, loss, set, version, digest }: ReportFrame): string {
-  const fields = encodeURIComponent(JSON.stringify({ testcase, file, seed, loss, set, version, digest }));
+export function formatIdentity({
+  testcase,
+  file,
+  seed,
+  loss,
+  set,
+  protocol,
+  version,
+  digest,
+}: ReportFrame): string {
+  const fields = encodeURIComponent(
+    JSON.stringify({ testcase, file, seed, loss, set, protocol, version, digest }),
+  );
   return `<meta name="orrery-run" content="${fields}">`;
 }
 

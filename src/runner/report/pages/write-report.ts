@@ -6,6 +6,7 @@ import { formatCount } from '../../../base/lib/words.ts';
 import { version } from '../../../base/os/home.ts';
 import { writeFile } from '../../../base/os/make-folder.ts';
 import type { PointsRow } from '../../../check/points-table.ts';
+import { runsStore } from '../../../sim/scenario/own-node.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { type FailureOdds, findSteepestRise } from '../../explain/futures.ts';
 import { chooseRowToExplain, type Recording, recordRun } from '../../explain/recording.ts';
@@ -13,7 +14,7 @@ import { explainFailure, type Story } from '../../explain/story.ts';
 import type { RunTraffic } from '../../explain/traffic/run-traffic.ts';
 import { formatScenario } from '../../open/parse/format-scenario.ts';
 import { formatRunCommand } from '../../open/run-command.ts';
-import { formatPathFromRun } from '../../open/saved-run.ts';
+import { formatPathFromRun, formatProtocolFromRun } from '../../open/saved-run.ts';
 import type { Testcase } from '../../open/testcase.ts';
 import { withoutIdleRows } from '../../run/idle-rows.ts';
 import type { JudgedRow } from '../../run/judge.ts';
@@ -30,7 +31,7 @@ import { describeServicesRun, recordServices } from './describe-services-run.ts'
 import { pageParts } from './page-parts.ts';
 
 export interface RunReport {
-  readonly testcase: Pick<Testcase, 'name' | 'file' | 'loss' | 'set'>;
+  readonly testcase: Pick<Testcase, 'name' | 'file' | 'loss' | 'set' | 'protocol'>;
   /** The file from which the paths in the recording's scenario count, if it is not the testcase's. */
   readonly scenarioFile?: string;
   /** The command that reproduces the run. */
@@ -84,6 +85,7 @@ function createFrame(report: RunReport, folder: string, runJson: string | undefi
     seed: recording.scenario.seed,
     loss: testcase.loss,
     set: testcase.set,
+    protocol: formatProtocolFromRun(testcase, folder),
     version,
     digest: recording.digest,
     odds: estimate && { ...estimate, rise: findSteepestRise(estimate.odds) },
@@ -130,14 +132,14 @@ function createContent(report: RunReport, folder: string): ReportContent {
 }
 
 /**
- * Converts a recording for the player. For the built-in store, also adds each node's records over time, which
+ * Converts a recording for the player. For a store, also adds each node's records over time, which
  * takes another simulation because events do not include them.
  */
 function toPlayerRun(recording: Recording, isReal: boolean): RecordedRun {
   const { scenario } = recording;
   const scenarioText = isReal ? '' : formatScenario(scenario);
   const run = describeRecording(recording, scenarioText);
-  if (isReal || scenario.protocol !== undefined) return run;
+  if (isReal || !runsStore(scenario)) return run;
   const { keys } = run.playback;
   const isAffordable = keys.length * scenario.hosts.length * scenario.endTick <= MAX_LOOKUPS;
   const failedKeys = run.findings.findings.flatMap(({ key }) => key ?? []).slice(0, MAX_FAILED_KEYS);

@@ -23,7 +23,8 @@ const ACT_NUMBER_STRIDE = 1000;
  */
 export function changeScenario(scenario: Scenario, changes: readonly ScenarioChange[]): Scenario {
   if (changes.length === 0) return scenario;
-  const reducedScenario = withoutActs(scenario, changes.filter(isRemoval));
+  // A fork may have any fault, and the rules for the state know only some.
+  const reducedScenario = { ...withoutActs(scenario, changes.filter(isRemoval)), checksState: undefined };
   // The fields of the scenario's file. In the style `exact`, each act has its own entry in `faults`.
   const fields: { readonly faults?: readonly unknown[] } = toFileFields(reducedScenario, 'exact');
   const names = listHostNames(scenario);

@@ -100,8 +100,10 @@ export interface Playback {
   /** The client operations, in request order. */
   readonly operations: readonly OperationBar[];
   readonly stabilizations: readonly StabilizationBar[];
-  /** Whether the hosts run the built-in store. */
+  /** Whether the hosts run the built-in store or an own node. */
   readonly runsStore: boolean;
+  /** An own node may use any hash, so only it can name the replicas of a key. */
+  readonly runsOwnNode?: true;
   /** Whether the keys are checked as registers, which cannot be created, updated or deleted. */
   readonly hasRegisters: boolean;
 }

@@ -1,5 +1,6 @@
 import { compareText } from '../../../base/lib/order.ts';
 import { listHostNames } from '../../../sim/scenario/host-names.ts';
+import { runsStore } from '../../../sim/scenario/own-node.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { RareEvent, TraceEvent } from '../../../sim/trace/event.ts';
 import { readFaultChange } from '../../../sim/trace/fault-periods.ts';
@@ -55,8 +56,7 @@ export function playScenario(
   const grader = isGraded ? new RunGrader(scenario.grading) : undefined;
   const collector = new RunCollector();
   let eventCount = 0;
-  // The rules for the state assume the script of the `.conf` file.
-  const { digest, facts } = simulate(wasEdited ? { ...scenario, checksState: undefined } : scenario, {
+  const { digest, facts } = simulate(scenario, {
     onRareEvent: (event) => {
       judge.add(event);
       grader?.add(event);
@@ -155,7 +155,8 @@ class RunCollector {
         }),
       ),
       hasRegisters: chooseHistoryModel(scenario) === 'register',
-      runsStore: scenario.protocol === undefined,
+      runsStore: runsStore(scenario),
+      ...(scenario.protocol?.ownNode && { runsOwnNode: true }),
     };
     const events = this.#events.length > MAX_KEPT_EVENTS ? undefined : this.#events;
     return { scenario, playback, judged, events, trace: this.#trace, getEventIndex };

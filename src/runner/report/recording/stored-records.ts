@@ -1,7 +1,9 @@
+import { catchError } from '../../../base/lib/attempt.ts';
 import type { Key } from '../../../base/model/ids.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { formatVersion } from '../../../sim/trace/format/name.ts';
-import { getStore } from '../../../store/simulated/store-node.ts';
+import { type StoreView, type VisibleRecord } from '../../../sim/world/hosted-node.ts';
+import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
 import { openSimulation } from '../../run/simulation.ts';
 import { createRecorder } from '../../run/trace.ts';
 
@@ -9,10 +11,12 @@ import { createRecorder } from '../../run/trace.ts';
 export interface Holding {
   readonly tick: number;
   readonly node: number;
-  /** The formatted version, or '' if the node has no record. */
+  /** The formatted version, '–' for an own node, or '' if the node has no record. */
   readonly version: string;
   /** Null for a tombstone or a missing record. */
   readonly value: string | null;
+  /** The replicas that an own node names for the key. */
+  readonly replicas?: readonly number[];
 }
 
 /** Samples of how many records, including tombstones, each host held. */
@@ -31,6 +35,14 @@ export interface StoredRecords {
   /** For each key, the changes on all nodes in tick order. */
   readonly holdings: ReadonlyMap<string, readonly Holding[]>;
 }
+
+interface Sample {
+  readonly record?: VisibleRecord | undefined;
+  readonly replicas?: readonly number[] | undefined;
+}
+
+/** Asking an own node for replicas is slow. That happens in the ticks after its members have changed, and then at intervals. */
+const REPLICA_SAMPLING = { afterChangeTicks: 2, intervalTicks: 20 };
 
 /** Maximum number of samples in `RecordCounts`. */
 const MAX_SAMPLES = 400;
@@ -51,26 +63,40 @@ export function simulateStoredRecords(scenario: Scenario, keys: readonly string[
   const recordCounts: number[] = [];
   const trackedKeys = keys.map((key) => ({
     key: key as Key,
-    lastRecordByNode: new Map<number, unknown>(),
+    lastByNode: new Map<number, Sample>(),
     holdings: [] as Holding[],
   }));
   const simulation = openSimulation(scenario, createRecorder());
   const { world } = simulation;
+  const memberChanges = new Map<number, { readonly members: string; readonly tick: number }>();
   while (!simulation.isOver) {
     const tick = world.now;
     simulation.playTick();
     const isSampled = tick % sampleInterval === 0;
     if (isSampled) ticks.push(tick);
     for (const { node, nodeId, state } of world.hosts) {
-      const store = getStore(node);
+      const store = node?.store;
       if (isSampled) recordCounts.push(state === 'crashed' ? 0 : (store?.allKeys().length ?? 0));
-      for (const { key, lastRecordByNode, holdings } of trackedKeys) {
+      const members = scenario.protocol?.ownNode && store?.members().join();
+      if (members !== undefined && members !== memberChanges.get(nodeId)?.members)
+        memberChanges.set(nodeId, { members, tick });
+      const age = tick - (memberChanges.get(nodeId)?.tick ?? 0);
+      const isDue = age <= REPLICA_SAMPLING.afterChangeTicks || age % REPLICA_SAMPLING.intervalTicks === 0;
+      for (const { key, lastByNode, holdings } of trackedKeys) {
+        const last = lastByNode.get(nodeId) ?? {};
         const record = store?.getRecord(key);
-        // Records are immutable, so the same object means that nothing has changed.
-        if (lastRecordByNode.get(nodeId) === record) continue;
-        lastRecordByNode.set(nodeId, record);
-        const version = record === undefined ? '' : formatVersion(record.version);
-        holdings.push({ tick, node: nodeId, version, value: record?.value ?? null });
+        const replicas = members !== undefined && isDue ? askForReplicas(store, key) : last.replicas;
+        const isSame = record?.value === last.record?.value && record?.version === last.record?.version;
+        if (isSame && (replicas === last.replicas || `${replicas}` === `${last.replicas}`)) continue;
+        lastByNode.set(nodeId, { record, replicas });
+        const version = record === undefined ? '' : formatVisibleVersion(record);
+        holdings.push({
+          tick,
+          node: nodeId,
+          version,
+          value: record?.value ?? null,
+          ...(replicas && { replicas }),
+        });
       }
     }
   }
@@ -78,4 +104,14 @@ export function simulateStoredRecords(scenario: Scenario, keys: readonly string[
     counts: { ticks: Int32Array.from(ticks), records: Int32Array.from(recordCounts), hosts: hosts.length },
     holdings: new Map(trackedKeys.map(({ key, holdings }) => [key, holdings])),
   };
+}
+
+export function formatVisibleVersion({ version }: VisibleRecord): string {
+  return version === undefined ? '–' : formatVersion(version);
+}
+
+/** A node may throw while it has too few members, which does no harm in a run that only asks it later. */
+function askForReplicas(store: StoreView | undefined, key: Key): readonly number[] {
+  const replicas = catchError(CustomProtocolError, () => store?.getReplicas(key) ?? []);
+  return replicas instanceof Error ? [] : replicas;
 }

@@ -45,7 +45,7 @@ export function formatNodeState(
       'records',
       records.map(
         ({ key, value, version }) =>
-          `${formatKey(key)} = ${formatValue(value)}  ${paint.faint(formatVersion(version))}`,
+          `${formatKey(key)} = ${formatValue(value)}${version ? `  ${paint.faint(formatVersion(version))}` : ''}`,
       ),
     ),
     ...formatSection(

@@ -9,7 +9,7 @@ export const CHART_FILE = 'facts.svg';
 
 export type FactName = keyof RunFacts['figures'];
 
-/** `never` is the time of a detection or a repair that has not happened. It sorts after all numbers. */
+/** `never` is the time of a join, a detection or a repair that has not happened. It sorts after all numbers. */
 export type FactValue = number | 'never';
 
 /** The facts of one run, or of a batch. It is a part of the journal. */
@@ -53,6 +53,14 @@ const WORST: Readonly<Record<FactName, 'lowest' | 'highest'>> = {
   messagesPerNodeTick: 'highest',
   largestRingShare: 'highest',
   largestKeyShare: 'highest',
+  joinTicks: 'highest',
+  unawareNodes: 'highest',
+  staleReadShare: 'highest',
+  readTicksP50: 'highest',
+  readTicksP99: 'highest',
+  writeTicksP50: 'highest',
+  writeTicksP99: 'highest',
+  bytesPerNodeTick: 'highest',
 };
 export const FACT_NAMES = Object.keys(WORST) as readonly FactName[];
 
@@ -60,12 +68,16 @@ export function countFacts({ figures, isSplit }: RunFacts): FactCounts {
   const values = {
     ...figures,
     ...(figures.unnoticedCrashes > 0 && { detectionTicks: 'never' as const }),
+    ...((figures.unawareNodes ?? 0) > 0 && { joinTicks: 'never' as const }),
     ...(figures.unrepairedKeys > 0 && { repairTicks: 'never' as const }),
   };
   return {
     runsWithLostKeys: figures.lostKeys > 0 ? 1 : 0,
     runsWithSplitGroup: isSplit ? 1 : 0,
-    values: FACT_NAMES.flatMap((name) => (values[name] === null ? [] : [[name, values[name], 1] as const])),
+    values: FACT_NAMES.flatMap((name) => {
+      const value = values[name] ?? null;
+      return value === null ? [] : [[name, value, 1] as const];
+    }),
   };
 }
 

@@ -9,6 +9,7 @@ import { makeFolder } from '../../../base/os/make-folder.ts';
 import { describeSystemError, isSystemError } from '../../../base/os/system-error.ts';
 import { badInput, badUsage } from '../../../base/os/user-error.ts';
 import type { Testcase } from '../../open/testcase.ts';
+import { formatHash } from '../../run/failure-identity.ts';
 import { defaultSeeds } from './bounds.ts';
 import { hashProgram, identifyProcessor } from './build.ts';
 import { CHART_FILE, TABLE_FILE } from './fact-tally.ts';
@@ -42,7 +43,10 @@ export function createHeader(
   previous: StoredJournal | undefined,
 ): JournalHeader {
   const defaultRange = previous?.header.seeds ?? defaultSeeds(timeLimitMs);
-  const testcases = loadedTestcases.map(({ source: { program, ...source } }) => source);
+  const testcases = loadedTestcases.map(({ source: { program, ...source } }) =>
+    // The results of an own node before and after an edit must not be mixed.
+    source.protocol === undefined ? source : { ...source, code: formatHash(program ?? '') },
+  );
   const header: JournalHeader = {
     journal: JOURNAL_FORMAT_VERSION,
     program: hashProgram(),

@@ -97,13 +97,11 @@ async function runJob(
 }
 
 function listShrinkable(testcase: Testcase, { groups }: TestcaseSummary): readonly ShrinkableFailure[] {
-  // Classic testcases fail by missing points, which cannot be shrunk.
-  if (testcase.kind === 'classic') return [];
   return groups.flatMap((group, groupIndex) => {
     const [seed = 0] = group.seeds;
     const { checker } = parseFingerprint(group.failure);
-    // A shrunk file is YAML, whose state is not checked.
-    return canShrink(group) && checker !== 'state' ? [{ testcase, groupIndex, seed, checker }] : [];
+    // The points count on the whole script of a classic testcase.
+    return canShrink(group) && checker !== 'points' ? [{ testcase, groupIndex, seed, checker }] : [];
   });
 }
 

@@ -44,6 +44,12 @@ export function checkProtocol(file: ScenarioFile, reportError: ReportError): voi
         `${kind} applies only to services`,
         'other kinds, or a scenario with services',
       );
+  if (file.checkState && (file.profile !== 'classic' || file.swarm !== undefined))
+    reportError(
+      ['checkState'],
+      'checkState knows only the rules of the classic testcases',
+      'a scenario with profile: classic, and without swarm',
+    );
   if (maelstrom !== undefined && !isMaelstromProgram(protocol))
     reportError(['maelstrom'], NO_PROGRAM_PROBLEM, NO_PROGRAM_REMEDY);
   for (const [index, entry] of faults.entries()) {
@@ -77,6 +83,7 @@ function rejectStoreFields(file: ScenarioFile, reportError: ReportError): void {
       allowed,
     );
   if (fieldsInFile.includes('settings')) reject(['settings']);
+  if (file.checkState) reject(['checkState']);
   for (const field of ['replicas', 'tokens', 'consistency'] as const)
     if (cluster[field] !== undefined) reject(['cluster', field]);
   for (const field of ['lists', 'watch'] as const)

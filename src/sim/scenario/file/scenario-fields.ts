@@ -117,6 +117,10 @@ export function createScenarioSchema(
     swarm: optional(swarmField, 'randomize omitted fields from the seed, and add random faults', false),
     expect: optional(expectField, 'checkers, and the verdict that each must reach', {}),
     grading: optional(oneOf(CLASSIC_GRADINGS), 'classic testcase whose grader scores the run'),
+    checkState: optional(
+      boolean,
+      'also fail in an impossible state, as a classic testcase does; needs profile classic',
+    ),
     finding: optional(findingField, 'origin of a saved failure; written by grade, explore and shrink'),
     savedBy: optional(
       matching(/^\d{1,3}\.\d{1,3}\.\d{1,3}$/, 'a version, such as 0.6.0'),

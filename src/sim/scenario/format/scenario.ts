@@ -46,6 +46,7 @@ export function toFileFields(scenario: Scenario, style: FileStyle): Fields {
     why: why === '' ? undefined : why,
     source: source === '' ? undefined : source,
     grading,
+    checkState: scenario.checksState,
     seed,
     profile,
     settings: Object.keys(settings).length === 0 ? undefined : { ...settings },
@@ -92,7 +93,7 @@ function toHealFields({ heal }: Scenario, healAct: Act | undefined): Fields {
 }
 
 function toProtocolField({ protocol }: Scenario): Fields {
-  if (protocol === undefined || protocol.file === SERVICES_PLACEHOLDER) return {};
+  if (protocol === undefined || protocol.ownNode || protocol.file === SERVICES_PLACEHOLDER) return {};
   const { file, speaks, env, firstNode } = protocol;
   if (speaks === undefined) return { protocol: file };
   return { protocol: omitUndefined({ command: file, speaks, env, firstNode }) };

@@ -1,5 +1,6 @@
 import type { Ratio } from '../../../base/lib/ratio.ts';
 import type { CheckerName } from '../../../sim/scenario/expectation.ts';
+import type { LatencyShape } from '../../../sim/scenario/faults/links/latency-shape.ts';
 import type { Scenario, SettingsOverrides } from '../../../sim/scenario/scenario.ts';
 import { listSettingRemarks } from '../../../sim/scenario/setting-remarks.ts';
 import { hasCapacity } from '../../node/cache/cache-settings.ts';
@@ -11,6 +12,7 @@ import type { ClassicTestcase } from './testcase.ts';
 /** What the command line changes in a classic testcase. */
 export interface ClassicChanges {
   readonly loss?: Ratio | undefined;
+  readonly latency?: LatencyShape | undefined;
   readonly nodeCount?: number | undefined;
   readonly settings?: SettingsOverrides;
 }
@@ -19,11 +21,15 @@ const POINTS_REMARK = "the points assume the course's settings, so a correct nod
 
 /** Builds a classic testcase with these changes. Stated settings override those that follow from its size and loss. */
 export function buildVaried(file: ClassicTestcase, changes: ClassicChanges, seed: number): Scenario {
-  const { loss, nodeCount = file.nodeCount, settings = {} } = changes;
+  const { loss, latency, nodeCount = file.nodeCount, settings = {} } = changes;
   const testcase = { ...file, nodeCount, detector: settings.detector };
   const plain = loss === undefined ? buildClassic(testcase, seed) : buildLossy(testcase, loss, seed);
-  if (Object.keys(settings).length === 0) return plain;
-  const scenario = { ...plain, settings: { ...plain.settings, ...settings } };
+  if (Object.keys(settings).length === 0 && latency === undefined) return plain;
+  const scenario = {
+    ...plain,
+    ...(latency && { network: { latency } }),
+    settings: { ...plain.settings, ...settings },
+  };
   const resolved = resolveSettings(scenario);
   const promisesReads = 2 * resolved.quorum > resolved.replicas && !hasCapacity(resolved);
   // These demand what other settings may not promise. The check of the state knows when a copy may be missing.

@@ -7,12 +7,13 @@ import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { createContext, runInContext, Script } from 'node:vm';
 import { badInput } from '../../../base/os/user-error.ts';
-import type { ProtocolProgram } from '../../../sim/scenario/protocol-program.ts';
+import type { NodeSettings, ProtocolProgram } from '../../../sim/scenario/protocol-program.ts';
 import type { Realm } from '../../sandbox/globals/realm.ts';
 import { findAssertions } from '../../sandbox/load/find-assertions.ts';
 import { findStuckLine, runWithTimeLimit } from '../../sandbox/load/watchdog.ts';
 import type { Bundle, BundledProgram } from '../create-program.ts';
-import { createProgram, getProtocol, parseProtocolName } from '../create-program.ts';
+import { createProgram, getProtocol, getSettings, parseProtocolName } from '../create-program.ts';
+import { callWithTimeLimit } from '../time-limit.ts';
 import { ALLOWED_BUILTINS } from './builtin-modules.ts';
 import { SOURCE_MAP_PREFIX } from './bundle.ts';
 
@@ -62,11 +63,15 @@ const PREPARE_REALM_SOURCE = `(hostSymbol, hostClasses) => {
  * @param protocol the scenario's `protocol` field
  * @throws UserError if the bundle throws while loading, or does not export the protocol
  */
-export function loadProgram(bundleSource: string, protocol: string): ProtocolProgram {
+export function loadProgram(
+  bundleSource: string,
+  protocol: string,
+): ProtocolProgram & { readonly getDefaults: () => NodeSettings } {
   const { file, name } = parseProtocolName(protocol);
   const { readExports, ...program } = openBundle(bundleSource, name);
-  const exports = evaluateExports(readExports, file, program.locateError);
-  if (typeof getProtocol(exports, name) === 'function') return program;
+  const exports = evaluateExports(readExports, file, program);
+  if (typeof getProtocol(exports, name) === 'function')
+    return { ...program, getDefaults: () => getSettings(exports) };
   throw badInput(
     name === 'default'
       ? `${file} exports no function by default; it takes: export default (node) => ({ … })`
@@ -106,16 +111,16 @@ export function openBundle(
 }
 
 /** Evaluates the protocol's module. An error in its top-level code becomes a `UserError` with a position. */
-function evaluateExports(
-  readExports: () => unknown,
-  file: string,
-  locateError: (error: unknown) => string,
-): unknown {
+function evaluateExports(readExports: () => unknown, file: string, program: ProtocolProgram): unknown {
+  let exports: unknown;
   try {
-    return readExports();
+    callWithTimeLimit(program, () => {
+      exports = readExports();
+    });
+    return exports;
   } catch (error) {
     const { message = String(error) } = (error ?? {}) as Partial<Error>;
-    const position = locateError(error);
+    const position = program.locateError(error);
     throw badInput(`${position === '' ? file : position}: ${message}`);
   }
 }

@@ -1,0 +1,109 @@
+/** Loads a testcase with `--protocol`, which runs the user's own node in place of the built-in one. */
+
+import { findSimilarName } from '../../base/lib/similar-name.ts';
+import { joinWithAnd, joinWithOr } from '../../base/lib/words.ts';
+import { badUsage } from '../../base/os/user-error.ts';
+import { type CheckerName, OWN_NODE_CHECKERS } from '../../sim/scenario/expectation.ts';
+import { findRefusal } from '../../sim/scenario/file/fault-refusals.ts';
+import type { ScenarioFile } from '../../sim/scenario/file/scenario-fields.ts';
+import { findOwnQuorums } from '../../sim/scenario/own-node.ts';
+import type { CustomProtocol, NodeSettings } from '../../sim/scenario/protocol-program.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { findAtomicWorkload } from '../../sim/scenario/workload.ts';
+import { bundleProtocol } from '../../systems/protocol/load/bundle.ts';
+import { loadProgram } from '../../systems/protocol/load/load.ts';
+import { getVariation, SCENARIO_NAMES } from '../run/variation.ts';
+import { parseScenario } from './parse/scenario-file.ts';
+import { isScenarioFile } from './parse/testcase.ts';
+import type { Testcase, TestcaseText } from './testcase.ts';
+import { prepareVariedTestcase } from './varied-testcase.ts';
+
+/** These need the versions of records. The checks of the state demand the same by values. */
+const STATE_CHECKERS: readonly CheckerName[] = ['exact-replicas', 'convergence', 'no-resurrection'];
+
+/** @throws UserError, ScenarioError */
+export function prepareOwnNodeTestcase(source: TestcaseText, nodeFile: string): Testcase {
+  const { file, text, set = {} } = source;
+  const obstacle = isScenarioFile(file) ? findObstacle(parseScenario(text, file), nodeFile) : undefined;
+  if (obstacle !== undefined) throw badUsage(`${file} cannot run with --protocol: ${obstacle}`);
+  const bundle = source.program ?? bundleProtocol('.', nodeFile);
+  const program = loadProgram(bundle, nodeFile);
+  const scenarioValues: Record<string, string> = {};
+  const settings: Record<string, unknown> = {};
+  for (const [name, value] of Object.entries(set))
+    if (SCENARIO_NAMES.includes(name)) scenarioValues[name] = value;
+    else settings[name] = parseSetting(name, value, program.getDefaults(), nodeFile);
+  const plain = prepareVariedTestcase({ ...source, set: source.set && scenarioValues });
+  const protocol = { file: nodeFile, program, ownNode: { settings } };
+  return {
+    ...plain,
+    ...getVariation(source),
+    source: { ...source, program: bundle },
+    build: (seed) => withOwnNode(plain.build(seed), protocol, file),
+  };
+}
+
+function withOwnNode(scenario: Scenario, protocol: CustomProtocol, file: string): Scenario {
+  const { replicas = 0, readQuorum = 0, writeQuorum = 0 } = findOwnQuorums({ protocol }) ?? {};
+  const checkers = scenario.expectations.map(({ checker }) => checker);
+  const replaced = checkers.filter((checker) => STATE_CHECKERS.includes(checker));
+  const mayMissWrites =
+    !isScenarioFile(file) && checkers.includes('quorum-reads') && readQuorum + writeQuorum <= replicas;
+  const ignored = isScenarioFile(file) ? Object.keys(scenario.settings) : [];
+  const remarks = [
+    replaced.length > 0 &&
+      `an own node has no versions that Orrery can read, so the checks of its state replace ${joinWithAnd(replaced)}`,
+    mayMissWrites && 'these quorums need not overlap, so quorum-reads is not checked',
+    ignored.length > 0 && `only the built-in node uses the file's ${joinWithAnd(ignored)}`,
+  ];
+  return {
+    ...scenario,
+    protocol,
+    settings: {},
+    ...(replaced.length > 0 && { checksState: true }),
+    expectations: scenario.expectations.filter(
+      ({ checker }) => !replaced.includes(checker) && !(mayMissWrites && checker === 'quorum-reads'),
+    ),
+    remarks: [...scenario.remarks, ...remarks.filter((remark) => remark !== false)],
+  };
+}
+
+/** Returns why a scenario needs the built-in store. Leaving a part of it out could pass a node that should fail. */
+function findObstacle(file: ScenarioFile, nodeFile: string): string | undefined {
+  const { protocol, services, profile, swarm, workload, faults, expect } = file;
+  if ((protocol ?? services) !== undefined) return 'it names its own code; leave out the flag';
+  if (profile !== 'classic' || swarm !== undefined) return 'an own node needs profile: classic, and no swarm';
+  if (workload && (findAtomicWorkload(workload.kind) ?? workload.lists ?? workload.watch ?? workload.ttl))
+    return 'an own node has no transactions, locks, listings, watches or times to live; choose another workload';
+  const [refusal] = faults.flatMap((entry) => findRefusal({ ...file, protocol: nodeFile }, entry) ?? []);
+  if (refusal !== undefined) return refusal.problem;
+  const inapplicable = expect
+    .filter(
+      ({ checker, wanted }) =>
+        !OWN_NODE_CHECKERS.includes(checker) && !(STATE_CHECKERS.includes(checker) && wanted === 'holds'),
+    )
+    .map(({ checker }) => checker);
+  if (inapplicable.length === 0) return undefined;
+  return `${joinWithAnd(inapplicable)} cannot judge an own node; allowed: checkState: true, and expect with ${joinWithOr(OWN_NODE_CHECKERS)}`;
+}
+
+/** A value of `--set` gets the type of the node's default. */
+function parseSetting(name: string, text: string, defaults: NodeSettings, nodeFile: string): unknown {
+  const names = [...SCENARIO_NAMES, ...Object.keys(defaults)];
+  if (!names.includes(name)) {
+    const similar = findSimilarName(name, names);
+    throw badUsage(
+      `--set ${name}: ${nodeFile} has no such setting${similar === undefined ? '' : ` (did you mean ${similar}?)`}; add it to export const settings = { … }, or choose ${joinWithOr(names)}`,
+    );
+  }
+  if (Object.isFrozen(defaults))
+    throw badUsage(`--set ${name}: the settings of ${nodeFile} are frozen; export a plain object`);
+  const type = typeof defaults[name];
+  if (type === 'string') return text;
+  if (type === 'number' && Number.isFinite(Number(text))) return Number(text);
+  if (type === 'boolean' && /^(true|on|false|off)$/.test(text)) return text === 'true' || text === 'on';
+  const allowed =
+    { number: 'a number', boolean: 'on or off' }[String(type)] ??
+    'only settings whose default is a number, a boolean or a text';
+  throw badUsage(`--set ${name} is '${text}'; allowed: ${allowed}`);
+}

@@ -1,0 +1,39 @@
+/** What a scenario demands of an own node. None of this comes from the settings of the built-in store. */
+
+import { majorityOf } from '../../base/lib/numbers.ts';
+import type { Scenario } from './scenario.ts';
+
+/** The time in which a node must reply, or finish its repairs. The classic testcases leave at least 400 ticks. */
+export const SETTLE_TICKS = 300;
+const REPLICAS = 3;
+
+export interface Quorums {
+  readonly replicas: number;
+  readonly readQuorum: number;
+  readonly writeQuorum: number;
+}
+
+/**
+ * Returns the quorums that an own node must use, or undefined if the hosts run something else. Only `--set` changes
+ * them. Otherwise a node could lower the demands by its own defaults.
+ */
+export function findOwnQuorums({ protocol }: Pick<Scenario, 'protocol'>): Quorums | undefined {
+  if (protocol?.ownNode === undefined) return undefined;
+  const {
+    replicas = REPLICAS,
+    quorum,
+    readQuorum = quorum,
+    writeQuorum = quorum,
+  } = protocol.ownNode.settings;
+  const usual = majorityOf(Math.min(REPLICAS, Number(replicas)));
+  return {
+    replicas: Number(replicas),
+    readQuorum: Number(readQuorum ?? usual),
+    writeQuorum: Number(writeQuorum ?? usual),
+  };
+}
+
+/** Whether the hosts run a key-value store that observers can look into: the built-in one, or an own node. */
+export function runsStore({ protocol }: Pick<Scenario, 'protocol'>): boolean {
+  return protocol === undefined || protocol.ownNode !== undefined;
+}

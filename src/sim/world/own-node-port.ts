@@ -1,0 +1,23 @@
+/** Connects an own node, which `systems/protocol` runs, to the logs and checks of `store/own`. */
+
+import type { NodeId, RequestId } from '../../base/model/ids.ts';
+import type { Operation, OperationResult } from '../../base/model/operation.ts';
+import type { StoreContext, StoreHandlers } from '../scenario/protocol.ts';
+import type { StoreView } from './hosted-node.ts';
+
+export interface OwnNodeView extends StoreView {
+  countKeys(): number;
+  hasHandler(name: keyof StoreHandlers): boolean;
+}
+
+export interface OwnNodePort extends Pick<StoreContext, 'hashKey' | 'hashNode'> {
+  findOperation(request: RequestId): Operation | undefined;
+  /** Called before the step in which a coordinator gets the request. */
+  beforeRequest(node: OwnNodeView, request: RequestId): void;
+  recordServed(node: OwnNodeView, request: RequestId, success: boolean, value: string | null): void;
+  recordDecision(node: OwnNodeView, request: RequestId, result: OperationResult): void;
+  /** @param from the sender, if the step has handled a message */
+  afterStep(node: OwnNodeView, from?: NodeId): void;
+  /** Looks into the nodes for the last time. */
+  end(): void;
+}

@@ -1,0 +1,105 @@
+/** Checks the members and the replicas that own nodes name once they have had time to settle. Any hash will do. */
+
+import type { Key, NodeId } from '../../base/model/ids.ts';
+import { groupBy } from '../../check/collections.ts';
+import { type Scenario } from '../../sim/scenario/scenario.ts';
+import type { StoreView } from '../../sim/world/hosted-node.ts';
+import { Placement } from '../checks/placement.ts';
+import { drawPairs, PAIR_COUNT } from '../course/conf/build.ts';
+import { formatNodes } from '../facts/ring-audit.ts';
+import type { StateViolation } from '../facts/run-facts.ts';
+import type { Survey } from '../facts/survey.ts';
+import { CLASSIC } from '../node/profiles.ts';
+
+/** Each seed gives a hundred keys. */
+const SAMPLE_SEEDS = 10;
+let sampleKeys: readonly Key[] | undefined;
+
+/** The few keys of a run may share their replicas by chance, so the spread of a ring is judged by these. */
+function listSampleKeys(): readonly Key[] {
+  sampleKeys ??= Array.from({ length: SAMPLE_SEEDS }, (_, seed) =>
+    drawPairs(seed).map(({ key }) => key),
+  ).flat();
+  return sampleKeys;
+}
+
+/** Estimates the largest part of the ring of which one node is the PRIMARY. */
+export function sampleLargestShare(node: StoreView): number | undefined {
+  const byPrimary = groupBy(listSampleKeys(), (key) => node.getReplicas(key)[0]);
+  if (byPrimary.has(undefined)) return undefined;
+  return Math.max(...[...byPrimary.values()].map(({ length }) => length)) / listSampleKeys().length;
+}
+
+export function hasOtherRing(node: StoreView, { hosts }: Scenario): boolean {
+  const placement = new Placement([...node.members()], hosts, CLASSIC);
+  return listSampleKeys()
+    .slice(0, PAIR_COUNT)
+    .some((key) => node.getReplicas(key)[0] !== placement.getReplicas(key)[0]);
+}
+
+export function findWrongMembers({ nodes, rings }: Survey): StateViolation | undefined {
+  const running = new Set<number>(nodes.map(({ id }) => id));
+  for (const {
+    members,
+    nodes: [node],
+  } of rings) {
+    const listed = new Set([...members, node]);
+    const missing = [...running].find((id) => !listed.has(id));
+    if (missing !== undefined)
+      return {
+        kind: 'a running node is no member',
+        why: `node ${missing} is running at the end, but node ${node} has never reported it as joined, or not again after removing it`,
+      };
+    const crashed = members.find((id) => !running.has(id));
+    if (crashed !== undefined)
+      return {
+        kind: 'a crashed node stays a member',
+        why: `node ${crashed} has long been down at the end, but node ${node} has never removed it, or has let it join again`,
+      };
+  }
+  return undefined;
+}
+
+/** All nodes must name the same distinct running replicas, and these must depend on the key. */
+export function findWrongReplicas(
+  { nodes }: Survey,
+  keys: readonly Key[],
+  replicaCount: number,
+): StateViolation | undefined {
+  const [first] = nodes;
+  if (first === undefined) return undefined;
+  const running = new Set(nodes.map(({ id }) => id));
+  const wanted = Math.min(replicaCount, nodes.length);
+  const kind = 'the ring chooses the wrong replicas';
+  for (const key of [...keys, ...listSampleKeys()]) {
+    const replicas = first.getReplicas(key);
+    const crashed = replicas.find((id) => !running.has(id));
+    if (crashed !== undefined)
+      return { kind, why: `${formatChoice(first, key)}, but node ${crashed} is down` };
+    if (replicas.length !== wanted || new Set(replicas).size !== wanted)
+      return { kind, why: `${formatChoice(first, key)}, but a key needs ${wanted} different replicas` };
+  }
+  for (const key of keys) {
+    const chosen = toSetText(first.getReplicas(key));
+    const other = nodes.find((node) => toSetText(node.getReplicas(key)) !== chosen);
+    if (other !== undefined)
+      return {
+        kind: 'the nodes disagree on the replicas',
+        why: `${formatChoice(first, key)}, but node ${other.id}, which has the same members, names ${formatNodes(other.getReplicas(key))}`,
+      };
+  }
+  const used = new Set(listSampleKeys().flatMap((key) => first.getReplicas(key)));
+  if (used.size > wanted || nodes.length === wanted) return undefined;
+  return {
+    kind: 'the replicas do not depend on the key',
+    why: `${nodes.length} nodes are running, but node ${first.id} names ${formatNodes([...used])} for each of ${listSampleKeys().length} random keys`,
+  };
+}
+
+function toSetText(replicas: readonly NodeId[]): string {
+  return [...replicas].sort((a, b) => a - b).join();
+}
+
+function formatChoice(node: StoreView, key: Key): string {
+  return `at the end, node ${node.id} names ${formatNodes(node.getReplicas(key))} for ${key}`;
+}

@@ -1,0 +1,109 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import test, { type ExecutionContext } from 'ava';
+import { type Edit, KEEPS_SURPLUS, writeNode } from '../store/own/edited-node.ts';
+import { follow } from './follow.ts';
+
+function prepare(t: ExecutionContext, source: string | readonly Edit[]) {
+  const folder = dirname(writeNode(t, source));
+  return { folder, run: (line: string) => follow(line.split(' '), folder) };
+}
+
+const findCommand = (output: string) => /reproduce +(?:npx )?\S+ (.*)/.exec(output)?.[1] ?? '';
+
+test('an own node gets the logs, and its command and its folder repeat the run', async (t) => {
+  const { folder, run } = prepare(t, [
+    ['const start =', "if (key === 'invalidKey') console.log('asked'); const start ="],
+  ]);
+  const { status, stdout } = await run('read.conf --protocol node.ts --set gossipFanout=4 --set nodes=7');
+  t.is(status, 0);
+  t.regex(stdout, /100 of 100 have three.*40\/40/s);
+  const read = (name: string) => readFileSync(join(folder, name), 'utf8');
+  t.is(read('dbg.log').match(/asked/g)?.length, 1, 'the calls of the observer print nothing');
+  t.regex(read('stats.log'), /records sent to/);
+  t.regex(read('msgcount.log'), /node +7/);
+  t.is((await run(findCommand(stdout))).stdout, stdout);
+  for (const line of ['explain out/read/1 --report page', 'explain page']) {
+    const explained = await run(line);
+    t.like(explained, { status: 0, stderr: '' });
+    t.is(findCommand(explained.stdout), `explain ${findCommand(stdout)}`);
+  }
+  t.regex((await run('replay out/read/1 --node 5 --from 110 --until 110')).stdout, /0FsU9 = 'value79'\n/);
+  t.is((await run(`verify ${findCommand(stdout)}`)).status, 0);
+});
+
+test('an impossible state is shrunk to a scenario that fails only with the bug', async (t) => {
+  const { run } = prepare(t, [KEEPS_SURPLUS]);
+  const command = findCommand(
+    (await run('shrink 4-keys-move-to-new-nodes --protocol node.ts --runs 12 --out small.yaml')).stdout,
+  );
+  t.is(command, 'small.yaml --protocol node.ts');
+  t.regex((await run(command)).stdout, /a key is kept on the wrong node/);
+  t.not((await run('small.yaml --protocol reference-node/reference-node.ts')).status, 1);
+});
+
+test('a sweep runs the node in its workers, and is not resumed after an edit', async (t) => {
+  const { folder, run } = prepare(t, 'export default () => ({});');
+  const line = 'sweep create.conf --protocol node.ts --seeds 1 --workers 1';
+  t.regex((await run(line)).stdout, /no store yet.*--seed 1 --protocol node\.ts/s);
+  writeFileSync(join(folder, 'node.ts'), 'export default () => ({ state() {} });');
+  t.regex((await run(`${line} --resume`)).stderr, /they have changed/);
+});
+
+for (const [mistake, source, message] of [
+  ['a syntax error', 'export default (\n= 1', /node\.ts:2/],
+  ['an exception', 'export default () => ({\nrequested() { null.x; } });', /node \d+, tick 100.*node\.ts:2/],
+  [
+    'an exception in replicas',
+    'export default () => ({\nreplicas() { null.x; } });',
+    /node \d+, tick 100.*node\.ts:2/,
+  ],
+  [
+    'an endless loop',
+    'export default () => ({\nrequested() { for (;;); } });',
+    /tick 100.*endless loop.*node\.ts:2/,
+  ],
+  ['an endless loop at the top level', '\nfor (;;);\nexport default () => ({});', /node\.ts.*endless loop/],
+  [
+    'an endless loop after the last tick',
+    'let n = 0; export default () => ({\nreplicas() { n++; while (n > 200); return []; } });',
+    /endless loop.*node\.ts:2/,
+  ],
+  [
+    'a replica that is no node',
+    'export default () => ({ replicas: () => [0] });',
+    /node\.ts.*IDs from 1 to 10/,
+  ],
+  ['records that are no map', 'export default () => ({ records: () => ({}) });', /node\.ts.*allowed: a Map/],
+  [
+    'random replicas',
+    'export default (n) => ({ replicas: () => [n.random(9) + 1] });',
+    /no randomness.*node\.ts:1/,
+  ],
+  [
+    'an invented request',
+    'export default (n) => ({ requested() { n.served(-1, true); } });',
+    /the request -1.*node\.ts:1/,
+  ],
+] as const)
+  test(`${mistake} is reported with the file of the node`, async (t) => {
+    const { status, stderr } = await prepare(t, source).run('create.conf --protocol node.ts');
+    t.is(status, 3);
+    t.regex(stderr, message);
+  });
+
+test('settings and scenarios that do not fit an own node are refused', async (t) => {
+  const { folder, run } = prepare(t, []);
+  writeFileSync(
+    join(folder, 'a.yaml'),
+    '{ title: a, profile: classic, expect: { detector-accuracy: holds } }',
+  );
+  for (const [line, message] of [
+    ['read.conf --set readQourum=1', /did you mean readQuorum/],
+    ['read.conf --set readQuorum=many', /allowed: a number/],
+    ['a.yaml', /detector-accuracy cannot judge an own node/],
+    ['a-term-has-one-leader', /names its own code/],
+    ['grade 4-keys-move-to-new-nodes', /has no points/],
+  ] as const)
+    t.regex((await run(`${line} --protocol node.ts`)).stderr, message);
+});

@@ -1,0 +1,57 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { ExecutionContext } from 'ava';
+import { findExample } from '../../../src/runner/open/examples.ts';
+import { loadTestcase } from '../../../src/runner/open/load.ts';
+import { runTestcase } from '../../../src/runner/open/run-testcase.ts';
+import type { Variation } from '../../../src/runner/run/variation.ts';
+import { temporaryFolder, testcases } from '../../cli/application.ts';
+
+export const REFERENCE = join(testcases, 'reference-node/reference-node.ts');
+
+export type Edit = readonly [before: string, after: string];
+
+/** FNV-1a, with a last multiplication that spreads short texts. */
+export const OTHER_HASH: readonly Edit[] = [
+  ['this.node.hashNode(member, token)', "hash(member + '.0.0.0:' + token)"],
+  ['this.node.hashKey(key)', 'hash(key)'],
+  [
+    'function compare(',
+    `function hash(text) {
+      let sum = 2166136261;
+      for (const letter of text) sum = Math.imul(sum ^ letter.charCodeAt(0), 16777619);
+      return Math.imul(sum, 2654435761) >>> 0;
+    }
+    function compare(`,
+  ],
+];
+export const KEEPS_SURPLUS: Edit = ['if (!this.isReplica(key)) this.replica.entries.delete(key);', ''];
+
+export function editReference(edits: readonly Edit[]): string {
+  return edits.reduce(
+    (text, [before, after]) => {
+      if (!text.includes(before)) throw new Error(`the reference node lacks ${before}`);
+      return text.replace(before, after);
+    },
+    readFileSync(REFERENCE, 'utf8'),
+  );
+}
+
+export function writeNode(t: ExecutionContext, source: string | readonly Edit[]): string {
+  const file = join(temporaryFolder(t), 'node.ts');
+  writeFileSync(file, typeof source === 'string' ? source : editReference(source));
+  return file;
+}
+
+/** Loads an example by its name, and returns a function that runs one seed. */
+export function open(name: string, flags: Variation) {
+  const testcase = loadTestcase(join(testcases, findExample(name) ?? name), flags);
+  return (seed = 1) => {
+    const result = runTestcase({ testcase, scenario: testcase.build(seed), folder: undefined });
+    const failures = [
+      ...result.rows.flatMap(({ witness }) => witness ?? []),
+      ...(result.facts?.violations ?? []),
+    ];
+    return { ...result, failures, kinds: failures.map(({ kind }) => kind) };
+  };
+}

@@ -1,0 +1,22 @@
+title: Keys move to new nodes, and leave the old ones
+why: >-
+  Three nodes hold all keys when seven more join. A node that is no longer a replica must hand its copy over and then
+  drop it, since it will not get later updates.
+profile: classic
+cluster: { nodes: 10, starts: [0, 0, 0, 100, 100, 100, 100, 100, 100, 100] }
+faults:
+  - { at: 50, operation: { create: apple, value: v0 } }
+  - { at: 50, operation: { create: Berlin, value: v1 } }
+  - { at: 50, operation: { create: cello, value: v2 } }
+  - { at: 50, operation: { create: D7, value: v3 } }
+  - { at: 50, operation: { create: eagle, value: v4 } }
+  - { at: 50, operation: { create: 42nd, value: v5 } }
+  - { at: 250, operation: { read: apple, expect: v0 } }
+  - { at: 250, operation: { read: Berlin, expect: v1 } }
+  - { at: 250, operation: { read: cello, expect: v2 } }
+  - { at: 250, operation: { read: D7, expect: v3 } }
+  - { at: 250, operation: { read: eagle, expect: v4 } }
+  - { at: 250, operation: { read: 42nd, expect: v5 } }
+end: 600
+checkState: true
+expect: { expected-reads: holds }

@@ -1,0 +1,34 @@
+title: A deleted key stays deleted
+why: >-
+  One replica misses a delete, and another one crashes. Unless the delete has left a tombstone, stabilization copies
+  the old value back.
+profile: classic
+cluster: { nodes: 10 }
+settings: { antiEntropyIntervalTicks: 10, readCountsAnswers: on }
+faults:
+  - { at: 60, operation: { create: apple, value: old } }
+  - { at: 60, operation: { create: Berlin, value: old } }
+  - { at: 60, operation: { create: cello, value: old } }
+  - { at: 100, partition: { isolate: { replicas-of: apple, ranks: primary } }, until: 105 }
+  - { at: 100, operation: { delete: apple } }
+  - { at: 105, operation: { read: apple } }
+  - { at: 120, crash: { replicas-of: apple, ranks: secondary } }
+  - { at: 180, partition: { isolate: { replicas-of: Berlin, ranks: secondary } }, until: 185 }
+  - { at: 180, operation: { delete: Berlin } }
+  - { at: 185, operation: { read: Berlin } }
+  - { at: 200, crash: { replicas-of: Berlin, ranks: tertiary } }
+  - { at: 260, partition: { isolate: { replicas-of: cello, ranks: tertiary } }, until: 265 }
+  - { at: 260, operation: { delete: cello } }
+  - { at: 265, operation: { read: cello } }
+  - { at: 280, crash: { replicas-of: cello, ranks: primary } }
+  # Only a create brings a deleted key back, and it replaces no value.
+  - { at: 350, operation: { create: fig, value: first } }
+  - { at: 360, operation: { delete: fig } }
+  - { at: 370, operation: { update: fig, value: refused } }
+  - { at: 380, operation: { read: fig, expect: null } }
+  - { at: 390, operation: { create: fig, value: second } }
+  - { at: 400, operation: { create: fig, value: refused } }
+  - { at: 410, operation: { read: fig, expect: second } }
+end: 750
+checkState: true
+expect: { quorum-reads: holds, expected-reads: holds }

@@ -1,0 +1,36 @@
+title: The replicas agree after concurrent writes
+why: >-
+  Three updates of a key begin in the same tick, while messages are duplicated and reordered. Any of them may win, but
+  it must win on all replicas. A vote that arrives twice must count once.
+profile: classic
+cluster: { nodes: 10 }
+faults:
+  - { at: 60, operation: { create: apple, value: old } }
+  - { at: 60, operation: { create: Berlin, value: old } }
+  - { at: 60, operation: { create: cello, value: old } }
+  - { at: 60, operation: { create: D7, value: old } }
+  - { at: 60, operation: { create: eagle, value: old } }
+  - { at: 60, operation: { create: 42nd, value: old } }
+  - { at: 90, duplicate: 100%, until: 200 }
+  - { at: 90, reorder: 1/2, by: 4, until: 200 }
+  - { at: 100, operation: { update: apple, value: red } }
+  - { at: 100, operation: { update: apple, value: green } }
+  - { at: 100, operation: { update: apple, value: blue } }
+  - { at: 110, operation: { update: Berlin, value: red } }
+  - { at: 110, operation: { update: Berlin, value: green } }
+  - { at: 110, operation: { update: Berlin, value: blue } }
+  - { at: 120, operation: { update: cello, value: red } }
+  - { at: 120, operation: { update: cello, value: green } }
+  - { at: 120, operation: { update: cello, value: blue } }
+  - { at: 130, operation: { update: D7, value: red } }
+  - { at: 130, operation: { update: D7, value: green } }
+  - { at: 130, operation: { update: D7, value: blue } }
+  - { at: 140, operation: { update: eagle, value: red } }
+  - { at: 140, operation: { update: eagle, value: green } }
+  - { at: 140, operation: { update: eagle, value: blue } }
+  - { at: 150, operation: { update: 42nd, value: red } }
+  - { at: 150, operation: { update: 42nd, value: green } }
+  - { at: 150, operation: { update: 42nd, value: blue } }
+end: 550
+checkState: true
+expect: { all-answered: holds }
