@@ -4,47 +4,67 @@ import { joinWithAnd } from '../../base/lib/words.ts';
 import { groupBy } from '../../check/collections.ts';
 import { findTestcases } from '../../runner/open/find.ts';
 import { loadTestcase } from '../../runner/open/load.ts';
+import { SETTING_NAMES } from '../../runner/open/parse/scenario-file.ts';
 import { CLASSIC_EXTENSIONS, FOLDER_SCAN_EXTENSIONS } from '../../runner/open/parse/testcase.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
 import { formatQuorumWarning } from '../../runner/run/format-facts.ts';
 import { formatStatedValues, isVaried } from '../../runner/run/variation.ts';
+import { runsStore } from '../../sim/scenario/own-node.ts';
 import { resolveSettings } from '../../store/node/profiles.ts';
 import { listCombinations } from '../parse-set.ts';
 import type { SweepFlags } from './flags.ts';
 
 /** With `--csv` alone there is one combination without values, so that the runs report all their facts. */
-export function loadCombinations({ paths, loss, set, csv }: SweepFlags): readonly Testcase[] {
+export function loadCombinations({ paths, loss, set, protocol, csv }: SweepFlags): readonly Testcase[] {
   const combinations = set !== undefined || csv ? listCombinations(set ?? {}) : [undefined];
   const files = findTestcases(paths, loss === undefined ? FOLDER_SCAN_EXTENSIONS : CLASSIC_EXTENSIONS);
   return files.flatMap((file) =>
     combinations.map((values) => {
-      const testcase = loadTestcase(file, { loss, set: values });
+      const testcase = loadTestcase(file, { loss, set: values, protocol });
       if (!isVaried(testcase)) return testcase;
       return { ...testcase, name: [testcase.name, ...formatStatedValues(values)].join('+') };
     }),
   );
 }
 
-/** Returns what a reader must know to compare the runs of the built-in store. */
+/** Returns what a reader must know to compare the runs of a store. */
 export function listSettingNotes(testcases: readonly Testcase[]): readonly string[] {
   const notes = [...groupBy(testcases, ({ file }) => file)].flatMap(([file, combinations]) => {
-    const scenarios = combinations
-      .map(({ build, seed }) => build(seed))
-      .filter(({ protocol }) => protocol === undefined);
-    const { set } = combinations[0] ?? {};
-    const detectors = [...groupBy(scenarios, (scenario) => resolveSettings(scenario).detector)].map(
-      ([detector, runs]) =>
-        `${detector} with ${joinWithAnd([...new Set(runs.map(({ hosts }) => `${hosts.length}`))])} nodes`,
-    );
+    const scenarios = combinations.map(({ build, seed }) => build(seed)).filter(runsStore);
+    const builtIn = scenarios.filter(({ protocol }) => protocol === undefined);
+    const isExperiment = combinations[0]?.set !== undefined;
     return [
-      ...(set === undefined ? [] : scenarios.flatMap(({ remarks }) => remarks)),
-      ...scenarios.flatMap((scenario) => formatQuorumWarning(resolveSettings(scenario)) ?? []),
-      ...(detectors.length > 1 && set?.['detector'] === undefined
-        ? [
-            `the failure detector changes with the size: ${detectors.join('; ')}. To compare sizes alone, add --set detector=heartbeat`,
-          ]
-        : []),
+      ...(isExperiment ? scenarios.flatMap(({ remarks }) => remarks) : []),
+      ...builtIn.flatMap((scenario) => formatQuorumWarning(resolveSettings(scenario)) ?? []),
+      ...(isExperiment && builtIn.length > 0 ? listSideEffects(file, combinations) : []),
     ].map((note) => (combinations.length === testcases.length ? note : `${file}: ${note}`));
   });
   return [...new Set(notes)];
+}
+
+/** Says which settings differ from those of the plain file, although no flag names them. */
+function listSideEffects(file: string, combinations: readonly Testcase[]): readonly string[] {
+  const readSettings = ({ build, seed }: Testcase): Readonly<Record<string, unknown>> => ({
+    ...resolveSettings(build(seed)),
+  });
+  const plain = readSettings(loadTestcase(file));
+  const describe = (testcase: Testcase): string => {
+    const settings = readSettings(testcase);
+    const names = SETTING_NAMES.filter(
+      (name) => settings[name] !== plain[name] && testcase.set?.[name] === undefined,
+    );
+    const changes = joinWithAnd(names.map((name) => `${name}=${settings[name]}`));
+    const flags = names.map((name) => `--set ${name}=${plain[name]}`).join(' ');
+    return names.length === 0 ? '' : `also have ${changes}; to undo that, add ${flags}`;
+  };
+  const listValues = (rows: readonly Testcase[], name: string): readonly string[] => [
+    ...new Set(rows.map(({ set }) => set?.[name] ?? '')),
+  ];
+  return [...groupBy(combinations, describe)].flatMap(([text, rows]) => {
+    const conditions = Object.keys(rows[0]?.set ?? {})
+      .filter((name) => listValues(rows, name).length < listValues(combinations, name).length)
+      .map((name) => `${name}=${listValues(rows, name).join()}`);
+    const subject = conditions.length === 0 ? 'all rows' : `the rows with ${joinWithAnd(conditions)}`;
+    return text === '' ? [] : [`${subject} ${text}`];
+  });
 }

@@ -13,16 +13,15 @@ import { INJECTED_FAULTS_FILE } from '../../runner/open/saved-run.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
 import { writeReport } from '../../runner/report/pages/write-report.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
-import { formatComparison } from '../../runner/report/terminal/run-comparison.ts';
 import { formatScenarioHeader, formatScenarioResult } from '../../runner/report/terminal/scenario.ts';
 import type { ScenarioResult } from '../../runner/run/result.ts';
-import { RunMeasurer } from '../../runner/run/run-measurer.ts';
 import { type RunListeners, type SimulatedRun, simulate } from '../../runner/run/simulate.ts';
 import { createRecorder } from '../../runner/run/trace.ts';
 import type { Verdict } from '../../runner/run/verdict.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { NODE_WORDING } from '../../sim/trace/format/wording.ts';
+import { RunMeasurer } from '../../store/facts/run-measurer.ts';
 import { DEFAULT_STORAGE } from '../../store/server/storage/engine.ts';
 import { mergeTraces, type ReplayedProcessRun } from '../../store/torture/merge-traces.ts';
 import { planTorture } from '../../store/torture/plan.ts';
@@ -32,6 +31,7 @@ import { withLiveBundle } from '../live/live-bundle.ts';
 import { out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { TortureProgress } from './progress.ts';
+import { formatComparison } from './run-comparison.ts';
 
 export interface TortureFlags {
   /** Path of the scenario file. */

@@ -5,6 +5,7 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import type { SimulationOptions } from '../../sim/world/simulation-options.ts';
 import { RunGrader } from '../../store/course/run-grader.ts';
+import { ExperimentMeter } from '../../store/facts/experiment-meter.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 import { Judge, type JudgedRun } from './judge.ts';
 import type { Coverage } from './recovery/coverage.ts';
@@ -44,7 +45,7 @@ export function gradeRun(
   scenario: Scenario,
 ): Pick<RunVerdicts, 'points' | 'digest'> & Pick<SimulatedRun, 'facts'> {
   const grader = scenario.grading === undefined ? undefined : new RunGrader(scenario.grading);
-  const { digest, facts } = simulate(scenario, { onRareEvent: (event) => grader?.add(event) });
+  const { digest, facts } = simulateWithFacts(scenario, { onRareEvent: (event) => grader?.add(event) });
   return { points: grader?.end(), digest: `${digest}`, facts };
 }
 
@@ -74,7 +75,7 @@ export function playRun(
     listeners?.onPlayed?.(result);
   };
   const run = catchError(CustomProtocolError, () =>
-    simulate(scenario, { ...listeners, onRareEvent, onPlayed }, options),
+    simulateWithFacts(scenario, { ...listeners, onRareEvent, onPlayed }, options),
   );
   if (run instanceof Error) return { ...played, outcome: run };
   const outcome = {
@@ -93,4 +94,25 @@ export function runAndJudge(scenario: Scenario, onEvent?: RunListeners['onEvent'
   const { outcome } = playRun(scenario, onEvent && { onEvent });
   if (outcome instanceof Error) throw outcome;
   return outcome;
+}
+
+function simulateWithFacts(
+  scenario: Scenario,
+  listeners: RunListeners,
+  options?: SimulationOptions,
+): SimulatedRun {
+  if (!scenario.isExperiment) return simulate(scenario, listeners, options);
+  const meter = new ExperimentMeter();
+  const measuring: RunListeners = {
+    onRareEvent: (event) => {
+      meter.addRare(event);
+      listeners.onRareEvent?.(event);
+    },
+    onEvent: (event, digest) => {
+      meter.add(event);
+      listeners.onEvent?.(event, digest);
+    },
+  };
+  const { facts, ...run } = simulate(scenario, { ...listeners, ...measuring }, options);
+  return { ...run, facts: facts && meter.addTo(facts) };
 }

@@ -1,17 +1,22 @@
-/** Plots the main facts of a sweep against its first setting, with a panel for each fact and a line for each series. */
+/** Plots the facts that differ in a sweep against its first setting, with a panel for each fact and a line for each series. */
 
 import { groupBy } from '../../../check/collections.ts';
 import { formatStatedValues } from '../../run/variation.ts';
 import type { FactStatistic, FactValue } from '../../search/sweep/fact-tally.ts';
 import { escapeText } from '../html/escape.ts';
 import type { SweepReport, SweptTestcaseReport } from '../sweep-result.ts';
-import { formatFigure, listMainFacts } from './table.ts';
+import { wrapLines } from '../terminal/wrap.ts';
+import { chooseFacts, formatConstantFacts, formatFigure, type MainFact } from './main-facts.ts';
 
 const COLUMNS = 3;
 const [WIDTH, HEIGHT] = [300, 210];
 /** The edges of the plot within a panel. `never` lies above its scale. */
 const [LEFT, RIGHT, NEVER, TOP, BOTTOM] = [52, 280, 34, 50, 164];
 const LEGEND_LINE = 18;
+/** In characters. */
+const NOTE_WIDTH = 125;
+/** Series are moved apart by this much in all, so that equal ones do not hide each other. */
+const SPREAD = 8;
 const MAX_LABELS = 7;
 const COLOURS = ['#2d6cb4', '#b4552d', '#2d8a57', '#8a4fb4', '#a08400', '#555555'];
 const DASHES = ['none', '6 3', '2 3'];
@@ -40,7 +45,9 @@ export function formatExperimentChart(sweep: SweepReport): string {
   const series = groupBy(testcases, ({ file, set: { [axis.name]: _, ...others } = {} }) =>
     [file, ...formatStatedValues(others)].join(' '),
   );
-  const panels = listPanels(sweep).map((panel, index) => {
+  const { differing, constant } = chooseFacts(sweep);
+  const haveAllPassed = testcases.every(({ held, runs }) => held === runs);
+  const panels = [...differing.map(toPanel), ...(haveAllPassed ? [] : [PASSED_PANEL])].map((panel, index) => {
     const corner = `${(index % COLUMNS) * WIDTH} ${Math.floor(index / COLUMNS) * HEIGHT}`;
     return `<g transform="translate(${corner})">\n${formatPanel(panel, axis, [...series.values()])}\n</g>`;
   });
@@ -49,31 +56,29 @@ export function formatExperimentChart(sweep: SweepReport): string {
     const y = legendTop + (index + 1) * LEGEND_LINE;
     return `<path d="M${LEFT} ${y - 4}h28" ${formatStroke(index)}/>${formatText(LEFT + 36, y, name, 'start')}`;
   });
-  const size = `${COLUMNS * WIDTH} ${legendTop + (series.size + 1) * LEGEND_LINE}`;
+  const notes = formatConstantFacts([...(haveAllPassed ? [`${PASSED_PANEL.title} 100`] : []), ...constant])
+    .flatMap((note) => wrapLines(note, NOTE_WIDTH).split('\n'))
+    .map((line, index) =>
+      formatText(LEFT, legendTop + (series.size + index + 1) * LEGEND_LINE, line, 'start'),
+    );
+  const size = `${COLUMNS * WIDTH} ${legendTop + (series.size + notes.length + 1) * LEGEND_LINE}`;
   return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${size}" font-family="sans-serif" font-size="12" fill="#444">
 <title>The facts of the runs against ${escapeText(axis.name)}</title>
 <rect width="100%" height="100%" fill="#fff"/>
-${[...panels, ...legend].join('\n')}
+${[...panels, ...legend, ...notes].join('\n')}
 ${formatText(LEFT, legendTop, 'A dot is the median of the runs, and its whisker ends at the worst run.', 'start')}
 </svg>
 `;
 }
 
-function listPanels(sweep: SweepReport): readonly Panel[] {
-  return [
-    {
-      title: '% of runs passed',
-      scale: 100,
-      read: ({ held, runs }) => (runs === 0 ? undefined : { median: held / runs, worst: held / runs }),
-    },
-    ...listMainFacts(sweep).map(
-      ({ name, title, scale = 1 }): Panel => ({
-        title: title.join(' '),
-        scale,
-        read: ({ facts }) => facts?.[name],
-      }),
-    ),
-  ];
+const PASSED_PANEL: Panel = {
+  title: '% of runs passed',
+  scale: 100,
+  read: ({ held, runs }) => (runs === 0 ? undefined : { median: held / runs, worst: held / runs }),
+};
+
+function toPanel({ name, title, scale }: MainFact): Panel {
+  return { title: title.join(' '), scale: scale ?? 1, read: ({ facts }) => facts?.[name] };
 }
 
 function formatPanel({ title, scale, read }: Panel, axis: Axis, allSeries: readonly Series[]): string {
@@ -100,7 +105,9 @@ function formatPanel({ title, scale, read }: Panel, axis: Axis, allSeries: reado
   const lines = allSeries.map((series, index) => {
     const points = series.flatMap((row) => {
       const statistic = read(row);
-      const x = toX(axis.values.indexOf(row.set?.[axis.name] ?? ''));
+      const x =
+        toX(axis.values.indexOf(row.set?.[axis.name] ?? '')) +
+        Math.round(((index + 0.5) / allSeries.length - 0.5) * SPREAD);
       return statistic === undefined ? [] : [{ x, y: toY(statistic.median), worstY: toY(statistic.worst) }];
     });
     const dots = points.map(

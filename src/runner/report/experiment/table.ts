@@ -1,45 +1,35 @@
 /** Formats a sweep with `--set` as a table, with a line for each combination of values. */
 
-import {
-  FACT_NAMES,
-  type FactName,
-  type FactStatistic,
-  type FactValue,
-} from '../../search/sweep/fact-tally.ts';
+import { FACT_NAMES } from '../../search/sweep/fact-tally.ts';
 import { formatCsv } from '../csv.ts';
 import type { SweepReport, SweptTestcaseReport } from '../sweep-result.ts';
 import type { Paint } from '../terminal/paint.ts';
 import { type Cell, formatTable, INDENT_CELL } from '../terminal/table.ts';
+import { chooseFacts, formatConstantFacts, formatStatistic, type MainFact } from './main-facts.ts';
 
-export interface MainFact {
-  readonly name: FactName;
-  /** The two lines of its column's heading. */
-  readonly title: readonly [string, string];
-  /** Shares are shown in percent. */
-  readonly scale?: 100;
-}
-
-const MAIN_FACTS: readonly MainFact[] = [
-  { name: 'lostKeys', title: ['lost', 'keys'] },
-  { name: 'falseRemovals', title: ['false', 'removals'] },
-  { name: 'detectionTicks', title: ['ticks to', 'notice'] },
-  { name: 'repairTicks', title: ['ticks to', 'repair'] },
-  { name: 'successShare', title: ['% of', 'requests ok'], scale: 100 },
-  { name: 'messagesPerNodeTick', title: ['messages per', 'node and tick'] },
-  { name: 'largestRingShare', title: ['fullest node,', '% of ring'], scale: 100 },
-  { name: 'largestKeyShare', title: ['fullest node,', '% of copies'], scale: 100 },
-];
-
-/** Leaves out the facts that no run could measure, such as those of keys in a membership testcase. */
-export function listMainFacts({ testcases }: SweepReport): readonly MainFact[] {
-  return MAIN_FACTS.filter(({ name }) =>
-    testcases.some(({ facts }) => facts?.[name === 'lostKeys' ? 'successShare' : name] !== undefined),
-  );
-}
+/** More facts than this go into several tables, so that each fits a terminal. */
+const MAX_COLUMNS = 7;
 
 export function formatExperimentTable(sweep: SweepReport, paint: Paint): readonly string[] {
-  const { testcases } = sweep;
-  const facts = listMainFacts(sweep);
+  const { differing, constant } = chooseFacts(sweep);
+  const tableCount = Math.max(1, Math.ceil(differing.length / MAX_COLUMNS));
+  const width = Math.ceil(differing.length / tableCount);
+  const tables = Array.from({ length: tableCount }, (_, index) => [
+    ...(index === 0 ? [] : ['']),
+    ...formatColumns(sweep, differing.slice(index * width, (index + 1) * width), paint),
+  ]);
+  const notes = [
+    'A cell has the median of the runs, and the worst run in parentheses.',
+    ...formatConstantFacts(constant),
+  ];
+  return [...tables.flat(), ...notes.map((note) => `  ${paint.faint(note)}`)];
+}
+
+function formatColumns(
+  { testcases }: SweepReport,
+  facts: readonly MainFact[],
+  paint: Paint,
+): readonly string[] {
   const fileCount = new Set(testcases.map(({ file }) => file)).size;
   const names = [...(fileCount > 1 ? ['file'] : []), ...Object.keys(testcases[0]?.set ?? {}), 'passed'];
   const headings = [
@@ -55,26 +45,10 @@ export function formatExperimentTable(sweep: SweepReport, paint: Paint): readonl
     },
     ...facts.map((fact) => ({ text: formatStatistic(row.facts?.[fact.name], fact) })),
   ]);
-  return [
-    ...formatTable([
-      ...headings.map((texts) => [INDENT_CELL, ...texts.map((text) => ({ text, paint: paint.faint }))]),
-      ...rows,
-    ]),
-    `  ${paint.faint('A cell has the median of the runs, and the worst run in parentheses.')}`,
-  ];
-}
-
-function formatStatistic(statistic: FactStatistic | undefined, { scale }: MainFact): string {
-  if (statistic === undefined) return '–';
-  const { median, worst, never } = statistic;
-  const format = (value: FactValue): string =>
-    value === 'never' ? value : formatFigure(value * (scale ?? 1));
-  return `${format(median)} (${never > 0 ? `never in ${never}` : format(worst)})`;
-}
-
-/** Keeps three significant digits, and all digits before the point. */
-export function formatFigure(value: number): string {
-  return `${value >= 100 ? Math.round(value) : Number(value.toPrecision(3))}`;
+  return formatTable([
+    ...headings.map((texts) => [INDENT_CELL, ...texts.map((text) => ({ text, paint: paint.faint }))]),
+    ...rows,
+  ]);
 }
 
 export function formatExperimentCsv({ testcases }: SweepReport): string {

@@ -6,6 +6,7 @@
 import { must } from '../../../base/lib/assert.ts';
 import { maskSecrets } from '../../../base/os/secrets.ts';
 import { isMissed, type PointsRow } from '../../../check/points-table.ts';
+import { runsStore } from '../../../sim/scenario/own-node.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { toShortage } from '../../../systems/native/shortage.ts';
 import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
@@ -58,6 +59,7 @@ export function runSeed(
   let scenario: Scenario | undefined;
   try {
     scenario = build(seed);
+    if (set !== undefined && runsStore(scenario)) scenario = { ...scenario, isExperiment: true };
     const outcome = kind === 'classic' ? runClassic(scenario) : runScenario(scenario, context);
     return outcome.facts && set === undefined
       ? { ...outcome, facts: { ...outcome.facts, values: [] } }

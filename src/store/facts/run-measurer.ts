@@ -1,7 +1,7 @@
 import type { OperationKind } from '../../base/model/operation.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 
-/** Statistics by which `torture` compares a simulated run with a real one. Arrays are ascending ticks. */
+/** Statistics for experiments, and for comparing a simulated run with a real one. Arrays are ascending ticks. */
 export interface RunMeasurements {
   /** Number of operations. */
   readonly requestCount: number;
@@ -84,4 +84,9 @@ export class RunMeasurer {
       removalDelays: sortAscending(this.#removalDelays),
     };
   }
+}
+
+/** Returns the nearest-rank percentile, or undefined if there are no values. */
+export function percentile(sortedValues: readonly number[], percent: number): number | undefined {
+  return sortedValues[Math.max(0, Math.ceil((sortedValues.length * percent) / 100) - 1)];
 }

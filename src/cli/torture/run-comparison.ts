@@ -1,6 +1,6 @@
-import type { RunMeasurements } from '../../run/run-measurer.ts';
-import type { Paint } from './paint.ts';
-import { formatTable } from './table.ts';
+import type { Paint } from '../../runner/report/terminal/paint.ts';
+import { formatTable } from '../../runner/report/terminal/table.ts';
+import { percentile, type RunMeasurements } from '../../store/facts/run-measurer.ts';
 
 /** The measurements of one run of a scenario, either simulated or on real processes. */
 export interface MeasuredRun {
@@ -86,11 +86,6 @@ const METRICS: readonly Metric[] = [
   delayMetric('time to suspect a crash', ({ suspicionDelays }) => suspicionDelays, 99),
   delayMetric('time to remove a crashed node', ({ removalDelays }) => removalDelays, 50),
 ];
-
-/** Returns the nearest-rank percentile, or undefined if there are no values. */
-function percentile(sortedValues: readonly number[], percent: number): number | undefined {
-  return sortedValues[Math.max(0, Math.ceil((sortedValues.length * percent) / 100) - 1)];
-}
 
 function differNotably(a: number, b: number): boolean {
   const [smaller, larger] = a < b ? [a, b] : [b, a];
