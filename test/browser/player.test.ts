@@ -175,7 +175,7 @@ inBrowser('if the browser does not allow copying, the page says what to do', asy
 inBrowser('the step of the story at the shown moment stays in sight', async (t) => {
   const { page } = await open('', { width: 1024, height: 600 });
   await page.locator('[data-story] [aria-current]').waitFor();
-  await timeIs(page, 300);
+  await timeIs(page, 600);
   const step = await page.locator('[data-story] li:last-child[aria-current]').boundingBox();
   const panel = await page.getByRole('tabpanel').boundingBox();
   t.true(step !== null && panel !== null && step.y + step.height <= panel.y + panel.height);

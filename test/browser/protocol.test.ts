@@ -39,7 +39,7 @@ inBrowser('packets have a legend, and stabilization is on the timeline and in th
   const { width = 0, height = 0 } = (await band.boundingBox()) ?? {};
   await band.hover({ position: { x: (249.5 / 700) * width, y: height - 25 } });
   t.regex(await page.locator('.tip').innerText(), /^tick 249: stabilization sends 94 records/);
-  await page.locator('[data-stabilizations] button', { hasText: '94 records' }).click();
+  await page.locator('[data-story] button', { hasText: '94 records' }).click();
   t.is(await page.locator('[data-time]').getAttribute('aria-valuetext'), 'tick 249 of 699');
   await page.close();
 });
@@ -113,5 +113,39 @@ inBrowser('badge and headline begin with lost keys and a split group, and the ch
     /^32 of 100 keys are LOST\. The group has SPLIT/,
   );
   t.deepEqual(complaints, []);
+  await page.close();
+});
+
+inBrowser('the story has each crash once, and is in the order of time', async (t) => {
+  const { page } = await open();
+  await page.locator('[data-story]').waitFor();
+  const listTicks = async (hasText: string) =>
+    (await page.locator('.steps li', { hasText }).locator('.tick').allTextContents()).map(Number);
+  t.deepEqual(await listTicks('crashes'), [175, 225, 225, 285]);
+  const ticks = await listTicks('');
+  t.true(ticks.includes(199) && ticks.includes(245));
+  t.deepEqual(
+    ticks,
+    ticks.toSorted((a, b) => a - b),
+  );
+  await page.close();
+});
+
+inBrowser('the ring leaves the view of the selected node while that node is down', async (t) => {
+  const { page } = await open();
+  await page.locator('[data-story]').waitFor();
+  await chooseInMenu(page, 150, 8, 'See the ring as n8 does');
+  const listReplicas = () =>
+    page
+      .locator('.ring .replica[data-node]')
+      .evaluateAll((nodes) => nodes.map((node) => node.getAttribute('data-node')));
+  await timeIs(page, 210);
+  await page.getByText('9 of 10 up').waitFor();
+  t.deepEqual((await listReplicas()).sort(), ['2', '3', '5']);
+  await page.locator('[data-tab="key"]').click();
+  await page.getByText('by the ring that most nodes see').waitFor();
+  await timeIs(page, 150);
+  await page.getByText('as n8 sees it').waitFor();
+  t.true((await listReplicas()).includes('8'));
   await page.close();
 });

@@ -91,3 +91,15 @@ test('faults that begin together share one label', (t) => {
     ['n3 paused, loss'],
   );
 });
+
+test('a zoomed timeline counts all hosts that were already down', (t) => {
+  const faults = listFaultIntervals(playTestcase('read.conf').playback);
+  const lastCrash = faults.at(-1)?.from ?? 0;
+  const listLabels = (from: number) =>
+    placeFaultLabels(
+      { faults, view: { from, to: 700 }, width: 850, time: 600 },
+      ({ length }) => 6 * length,
+    ).map(({ text }) => text);
+  t.deepEqual(listLabels(lastCrash + 1), ['n8 n2 n3 n4 down']);
+  t.deepEqual(listLabels(lastCrash - 1), ['n8 n2 n3 down', 'n4 down']);
+});

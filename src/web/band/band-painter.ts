@@ -1,8 +1,9 @@
+import { groupBy } from '../../check/collections.ts';
 import type { StabilizationBar } from '../../runner/report/recording/playback.ts';
 import type { TimeRange } from '../player/time-range.ts';
 import { makeLegible } from '../style/legible.ts';
 import type { Palette } from '../style/palette.ts';
-import type { FaultInterval } from '../world/fault-intervals.ts';
+import { type FaultInterval, formatFaults } from '../world/fault-intervals.ts';
 import type { PlacedBar } from './place-bars.ts';
 
 export const LANE_COUNT = 3;
@@ -84,22 +85,26 @@ function paintOutlinedText(
 }
 
 /**
- * Positions the fault labels without overlap. The most recent fault before the playback time gets priority, since
- * it is the most likely cause of a failure at that time.
+ * Positions the fault labels without overlap. The faults that began before the visible range share a label at its left edge.
+ * Next in priority is the most recent fault before the playback time, which is the most likely cause of a failure at that time.
  */
 export function placeFaultLabels(
   frame: Pick<BandFrame, 'faults' | 'view' | 'width' | 'time'>,
   measureText: (text: string) => number,
 ): readonly { readonly text: string; readonly x: number }[] {
   const { view, width, time } = frame;
-  const faults = joinSimultaneous(frame.faults.filter(({ from, to }) => to >= view.from && from <= view.to));
-  const latestFault = faults.findLast(({ from }) => from <= time);
+  const earlier = frame.faults.filter(({ from, to }) => from < view.from && to > view.from);
+  const atEdge = earlier.length === 0 ? [] : [{ from: view.from, text: formatFaults(earlier) }];
+  const faults = joinSimultaneous(frame.faults.filter(({ from }) => from >= view.from && from <= view.to));
+  const latest = faults.filter(({ from }) => from <= time).slice(-1);
   const labels: { readonly text: string; readonly x: number; readonly end: number }[] = [];
-  // The `Set` drops the second occurrence of `latestFault`.
-  for (const { from, text } of new Set(latestFault === undefined ? faults : [latestFault, ...faults])) {
+  // The `Set` drops the second occurrence of the latest fault.
+  for (const { from, text } of new Set([...atEdge, ...latest, ...faults])) {
     const textWidth = measureText(text) + LABEL_GAP_PX;
+    // The latest fault's label moves aside for the one at the edge.
+    const minX = (from === latest[0]?.from ? (labels[0]?.end ?? 0) : 0) + LABEL_GAP_PX;
     // Near the right edge, shift the label left so that it fits.
-    const x = Math.max(LABEL_GAP_PX, Math.min(tickToX(from, frame) + LABEL_GAP_PX, width - textWidth));
+    const x = Math.max(minX, Math.min(tickToX(from, frame) + LABEL_GAP_PX, width - textWidth));
     if (labels.every((other) => x >= other.end || x + textWidth <= other.x))
       labels.push({ text, x, end: x + textWidth });
   }
@@ -110,10 +115,10 @@ export function placeFaultLabels(
 export function joinSimultaneous(
   faults: readonly FaultInterval[],
 ): readonly Pick<FaultInterval, 'from' | 'text'>[] {
-  const textsByStart = new Map<number, Set<string>>();
-  for (const { from, text } of faults)
-    textsByStart.set(from, (textsByStart.get(from) ?? new Set<string>()).add(text));
-  return [...textsByStart].map(([from, texts]) => ({ from, text: [...texts].join(', ') }));
+  return [...groupBy(faults, ({ from }) => from)].map(([from, group]) => ({
+    from,
+    text: formatFaults(group),
+  }));
 }
 
 /** Draws a bar for each period, with a label if there is room before the next one. */

@@ -9,7 +9,7 @@ import { usePlayer } from '../player/player.ts';
 import { useAsync } from '../player/use-async.ts';
 import { formatReplicaRole, KeyPlacements } from '../ring/placement.ts';
 import { useNamedReplicas } from '../ring/use-named-replicas.ts';
-import { compareRingViews, getRingView } from '../ring/views.ts';
+import { compareRingViews, findViewerRow, getRingView } from '../ring/views.ts';
 import LegibleText from '../style/legible-text.vue';
 
 const MAX_SUGGESTIONS = 500;
@@ -49,13 +49,14 @@ const replicas = computed<readonly number[]>(() => {
   if (branch === undefined || world === undefined || key === undefined) return [];
   const [{ rows }, { ring }] = [branch.timeline, branch.playback];
   // A node's row is its index in the arrays of `world`.
-  const row = rows.rowOf(player.selectedNode.value ?? -1);
+  const row = findViewerRow(world, rows, player.selectedNode.value);
   const ringView =
     row < 0 ? compareRingViews(world, rows, ring).mostCommon : getRingView(world, rows, ring, row);
   return ringView === undefined ? [] : new KeyPlacements(ring).findReplicas(key, ringView);
 });
 const viewpointLabel = computed(() => {
-  const node = player.selectedNode.value;
+  const [rows, world] = [player.currentBranch.value?.timeline.rows, player.world.value];
+  const node = world && rows?.ids[findViewerRow(world, rows, player.selectedNode.value)];
   return node === undefined
     ? 'by the ring that most nodes see'
     : `as ${player.getNodeName(node)} sees the ring`;

@@ -43,14 +43,12 @@ const arcLayer = ref<HTMLCanvasElement>();
 const packetLayer = ref<HTMLCanvasElement>();
 const menu = ref<InstanceType<typeof ActionMenu>>();
 const requestDialog = ref<InstanceType<typeof RequestDialog>>();
-const { world, hasPositions, placedNodes, nodes, displayedRing, partitions } = useRingState(player, props);
+const { world, hasPositions, placedNodes, nodes, displayedRing, viewer, partitions } = useRingState(player, props);
 
 /** The text in the center: whose view is displayed, or else how many hosts are up. */
 const caption = computed(() => {
-  const { playback, timeline } = props.branch;
-  const selectedId = player.selectedNode.value;
-  if (selectedId !== undefined && timeline.rows.rowOf(selectedId) >= 0)
-    return `as ${player.getNodeName(selectedId)} sees it`;
+  const { playback } = props.branch;
+  if (viewer.value !== undefined) return `as ${player.getNodeName(viewer.value)} sees it`;
   return `${nodes.value.filter(({ nodeState }) => nodeState === 'up').length} of ${playback.outcome.hosts} up`;
 });
 /** A line from each node to its token on the ring, if nodes are placed by their tokens. */
@@ -62,10 +60,10 @@ const tokenLines = computed(() =>
 
 const { screenPixelSize, repaint: repaintArcs } = useRingCanvas(arcLayer, (ctx) => {
   const memberIds = hasPositions.value ? (displayedRing.value?.members ?? []) : [];
-  paintRing(ctx, memberIds, props.branch.playback.ring, palette, player.selectedNode.value);
+  paintRing(ctx, memberIds, props.branch.playback.ring, palette, viewer.value);
 });
 // Watch the fingerprint, because `displayedRing` is a new object after every event.
-watch([() => displayedRing.value?.fingerprint, player.selectedNode, () => props.branch], repaintArcs);
+watch([() => displayedRing.value?.fingerprint, viewer, () => props.branch], repaintArcs);
 
 const placedNodeById = computed(() => new Map(placedNodes.value.map((node) => [node.id, node])));
 const flyingPackets = computed(() =>

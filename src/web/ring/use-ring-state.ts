@@ -16,7 +16,7 @@ import type { DrawnNode } from './drawn-node.ts';
 import { type PlacedNode, placeNodes } from './layout.ts';
 import { formatReplicaRole, KeyPlacements } from './placement.ts';
 import { useNamedReplicas } from './use-named-replicas.ts';
-import { compareRingViews, getRingView } from './views.ts';
+import { compareRingViews, findViewerRow, getRingView } from './views.ts';
 
 /** Smaller nodes get no warning badge, which would cover them. */
 const MIN_WARNING_RADIUS = 10;
@@ -54,8 +54,8 @@ export function useRingState(
     ),
   );
   const ringViews = computed(() => compareRingViews(world.value, rows.value, ringPlan.value));
-  /** The row of the selected node, whose view of the cluster is displayed; -1 if there is none. */
-  const selectedRow = computed(() => rows.value.rowOf(player.selectedNode.value ?? -1));
+  /** The row of the selected node, whose view of the cluster is displayed; -1 if there is none or it is down. */
+  const selectedRow = computed(() => findViewerRow(world.value, rows.value, player.selectedNode.value));
   const displayedRing = computed(() =>
     selectedRow.value < 0
       ? ringViews.value.mostCommon
@@ -86,7 +86,7 @@ export function useRingState(
     const nodeState = world.value.nodeStates[row] ?? 'waiting';
     const { otherCount, knowingCount, suspectingCount } = countOpinions(world.value, row);
     const hasSelection = selectedRow.value >= 0;
-    const isSelected = selectedRow.value === row;
+    const isSelected = player.selectedNode.value === id;
     const opinion =
       hasSelection && !isSelected ? getOpinion(world.value, selectedRow.value, row) : OPINION.member;
     // Without a selected node, the suspicion of any node counts.
@@ -131,6 +131,8 @@ export function useRingState(
     placedNodes,
     nodes: computed(() => placedNodes.value.map(createNode)),
     displayedRing,
+    /** The ID of the node whose view is displayed. */
+    viewer: computed(() => rows.value.ids[selectedRow.value]),
     partitions,
   };
 }

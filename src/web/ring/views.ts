@@ -32,6 +32,15 @@ export function getRingView(state: WorldState, rows: NodeRows, plan: RingPlan, r
   return { members, epoch: undefined, fingerprint: `${members}` };
 }
 
+/**
+ * Returns the row of the selected node if its view is to be displayed, and otherwise -1. A node that is down has no
+ * view, and its last one would never heal.
+ */
+export function findViewerRow(state: WorldState, rows: NodeRows, selectedNode: number | undefined): number {
+  const row = rows.rowOf(selectedNode ?? -1);
+  return state.nodeStates[row] === 'up' || state.nodeStates[row] === 'paused' ? row : -1;
+}
+
 /** The ring views of all nodes at one point in time. */
 export interface RingViews {
   /** The most common view among the running nodes. */

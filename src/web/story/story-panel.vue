@@ -7,6 +7,7 @@ import { computed, ref, watch } from 'vue';
 import type { Findings } from '../findings/use-findings.ts';
 import { usePlayer } from '../player/player.ts';
 import LegibleText from '../style/legible-text.vue';
+import { listSteps } from './steps.ts';
 import TestcaseResults from './testcase-results.vue';
 
 const MAX_CHANGED_RESULTS = 30;
@@ -15,7 +16,10 @@ const props = defineProps<{ findings: Findings }>();
 
 const player = usePlayer();
 const story = computed(() => props.findings.story.value);
-const stabilizations = computed(() => player.currentBranch.value?.playback.stabilizations ?? []);
+const steps = computed(() => {
+  const playback = player.currentBranch.value?.playback;
+  return playback === undefined ? [] : listSteps(story.value?.lines ?? [], playback);
+});
 /** The operations whose result differs between the fork and the compared run. */
 const changedResults = computed(() =>
   player.currentBranch.value?.forkedAt === undefined
@@ -25,8 +29,7 @@ const changedResults = computed(() =>
 
 /** The event index of the last story line before the playback time. */
 const currentEventIndex = computed(
-  () =>
-    story.value?.lines.findLast(({ eventIndex }) => eventIndex < player.playedEventCount.value)?.eventIndex,
+  () => steps.value.findLast(({ eventIndex }) => eventIndex < player.playedEventCount.value)?.eventIndex,
 );
 
 const container = ref<HTMLElement>();
@@ -64,10 +67,14 @@ function seekToEvent(eventIndex: number) {
         </li>
       </ol>
     </section>
-    <section v-if="story" aria-label="Step by step" data-story>
+    <p v-if="!story && findings.selected.value" class="muted small" role="status">…</p>
+    <section
+      v-else-if="story || (findings.summary.value && steps.length > 0)"
+      aria-label="Step by step" :data-story="story && ''"
+    >
       <ol class="steps">
         <li
-          v-for="line in story.lines" :key="line.eventIndex"
+          v-for="(line, index) in steps" :key="index"
           :class="[
             line.weight,
             { past: line.eventIndex < player.playedEventCount.value, now: line.eventIndex === currentEventIndex },
@@ -80,24 +87,10 @@ function seekToEvent(eventIndex: number) {
           </button>
         </li>
       </ol>
-      <details class="small">
+      <details v-if="story" class="small">
         <summary>Settings and faults in force</summary>
         <ul class="muted"><li v-for="line in story.conditions" :key="line">{{ line }}</li></ul>
       </details>
-    </section>
-    <p v-else-if="findings.selected.value" class="muted small" role="status">…</p>
-    <section v-if="stabilizations.length > 0" aria-label="Stabilization" data-stabilizations>
-      <ol class="steps">
-        <li
-          v-for="{ eventIndex, from, text } in stabilizations" :key="eventIndex"
-          :class="{ past: eventIndex < player.playedEventCount.value }"
-        >
-          <button type="button" class="quiet" @click="seekToEvent(eventIndex)">
-            <span class="numbers tick">{{ from }}</span>
-            <span>{{ text }}</span>
-          </button>
-        </li>
-      </ol>
     </section>
     <TestcaseResults :outcome="player.outcome.value" />
   </div>
@@ -105,7 +98,6 @@ function seekToEvent(eventIndex: number) {
 
 <style scoped>
 .panel-body { display: grid; gap: 1.1rem; }
-section + [data-stabilizations] { border-top: 1px solid var(--line); padding-top: 0.6rem; }
 ul, ol { list-style: none; margin: 0; padding: 0; }
 .steps button {
   width: 100%;

@@ -1,4 +1,5 @@
 import { must } from '../../base/lib/assert.ts';
+import { groupBy } from '../../check/collections.ts';
 import { getNodeName, type Playback } from '../../runner/report/recording/playback.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { type Fault, listFaultPeriods } from '../../sim/trace/fault-periods.ts';
@@ -16,6 +17,8 @@ export interface FaultInterval {
   readonly to: number;
   /** The label, such as `n2 n3 down`. */
   readonly text: string;
+  /** For a fault of simulated hosts, the parts of the label: the hosts' names, and a state such as `down`. */
+  readonly hosts?: { readonly names: readonly string[]; readonly state: string };
 }
 
 /** A fault of one host, or of the network if `host` is undefined. Its text does not name the host. */
@@ -85,13 +88,22 @@ function describeLinkFault(
   playback: Playback,
 ): string {
   const sidesBySize = [...groups].sort((a, b) => a.length - b.length);
-  return sidesBySize.length < 2 ? name : `${formatHosts(sidesBySize[0] ?? [], playback)} cut off`;
+  const names = (sidesBySize[0] ?? []).map((host) => getNodeName(playback, host));
+  return sidesBySize.length < 2 ? name : `${formatHosts(names)} cut off`;
 }
 
-function formatHosts(hosts: readonly number[], playback: Playback): string {
-  return hosts.length > MAX_NAMED_HOSTS
-    ? `${hosts.length} nodes`
-    : hosts.map((host) => getNodeName(playback, host)).join(' ');
+function formatHosts(names: readonly string[]): string {
+  return names.length > MAX_NAMED_HOSTS ? `${names.length} nodes` : names.join(' ');
+}
+
+/** Formats one label for several faults, such as `5 nodes down, loss`. */
+export function formatFaults(faults: readonly FaultInterval[]): string {
+  return [...groupBy(faults, ({ hosts, text }) => hosts?.state ?? text)]
+    .map(([state, alike]) => {
+      const names = [...new Set(alike.flatMap(({ hosts }) => hosts?.names ?? []))];
+      return names.length === 0 ? state : `${formatHosts(names)} ${state}`;
+    })
+    .join(', ');
 }
 
 /** Merges faults of the same kind that began and ended in the same ticks on several hosts. */
@@ -106,9 +118,9 @@ function mergeAcrossHosts(faults: readonly SingleFault[], playback: Playback): r
     if (fault.host !== undefined) group.hosts.push(fault.host);
   }
   const intervals = [...groups.values()].map(({ first: { startEvent, from, to, text: label }, hosts }) => {
-    hosts.sort((a, b) => a - b);
-    const text = hosts.length === 0 ? label : `${formatHosts(hosts, playback)} ${label}`;
-    return { startEvent, from, to, text };
+    if (hosts.length === 0) return { startEvent, from, to, text: label };
+    const names = hosts.sort((a, b) => a - b).map((host) => getNodeName(playback, host));
+    return { startEvent, from, to, text: `${formatHosts(names)} ${label}`, hosts: { names, state: label } };
   });
   return intervals.sort((a, b) => a.startEvent - b.startEvent);
 }
