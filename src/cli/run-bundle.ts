@@ -1,5 +1,4 @@
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { dirname } from 'node:path';
 import { Script } from 'node:vm';
 import { attempt } from '../base/lib/attempt.ts';
@@ -29,6 +28,7 @@ export function runBundle(path: string): unknown {
       renameSync(`${cachePath}.${process.pid}`, cachePath);
     });
   const module = { exports: {} };
-  script.runInThisContext()(module.exports, createRequire(path), module, path, dirname(path));
+  // The caller is a bundle in the same folder, so its `require` serves. `createRequire` would load Node's ESM loader.
+  script.runInThisContext()(module.exports, require, module, path, dirname(path));
   return module.exports;
 }

@@ -12,7 +12,8 @@ const TRACER_FILE = `dist/tracers/${machine()}/pace`;
 /** Copies the sources. In the copy, each of `programs` is replaced by a line of shell. */
 function copyCheckout(t: ExecutionContext, programs: Readonly<Record<string, string>> = {}) {
   const cwd = temporaryFolder(t);
-  const copy = 'cp -R Makefile .gitattributes .biome.json *.json src "$0" && cp test/*.mk test/*.json "$0/test"';
+  const copy =
+    'cp -R Makefile .gitattributes .biome.json *.json src "$0" && cp test/*.mk test/*.json "$0/test"';
   for (const folder of ['bin', 'test', 'testcases']) mkdirSync(join(cwd, folder));
   execFileSync('sh', ['-c', copy, cwd], { cwd: repositoryRoot });
   for (const [name, line] of Object.entries(programs))
@@ -25,7 +26,16 @@ test('make installs nothing under a Node that Vite does not support', (t) => {
   const { packages } = JSON.parse(readFileSync(join(repositoryRoot, 'package-lock.json'), 'utf8'));
   t.is(packages['node_modules/vite'].engines.node, '^20.19.0 || >=22.12.0', 'update check-node.sh');
   const { run } = copyCheckout(t, { node: 'echo $VERSION', npm: 'echo installing; exit 1' });
-  for (const version of ['', 'v8.17.0', 'v18.19.1', 'v20.9.0', 'v20.18.3', 'v21.7.3', 'v22.2.0', 'v22.11.0']) {
+  for (const version of [
+    '',
+    'v8.17.0',
+    'v18.19.1',
+    'v20.9.0',
+    'v20.18.3',
+    'v21.7.3',
+    'v22.2.0',
+    'v22.11.0',
+  ]) {
     const { status, stdout, stderr } = run(`VERSION=${version} make own-tracer=`);
     t.deepEqual([status, stdout], [2, ''], version);
     t.regex(stderr, /needs Node 20\.19\+, 22\.12\+/);
@@ -71,7 +81,11 @@ test('a checkout with core.autocrlf=true has no carriage returns', (t) => {
 
 test('types are checked for lint and the package, and not for the player', (t) => {
   const { run } = copyCheckout(t);
-  const listSteps = (target: string) => run(`make --dry-run ${target}`).stdout.match(/tsc -[bp] src(\/web)?(?=\s)|vite\.config/g)?.sort().join();
+  const listSteps = (target: string) =>
+    run(`make --dry-run ${target}`)
+      .stdout.match(/tsc -[bp] src(\/web)?(?=\s)|vite\.config/g)
+      ?.sort()
+      .join();
   t.is(listSteps('site'), 'vite.config');
   t.is(listSteps('lint'), 'tsc -b src,tsc -p src/web');
   t.is(listSteps('package'), 'tsc -b src,tsc -p src/web,vite.config');

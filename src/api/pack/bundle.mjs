@@ -22,6 +22,8 @@ import { build } from 'esbuild';
 const FOR_NODE = {
   platform: 'node',
   target: 'node20',
+  // esbuild would turn such a literal into a call of `RegExp`, which runs at each start even if nothing uses the result.
+  supported: { 'regexp-unicode-property-escapes': true },
   outExtension: { '.js': '.cjs' },
   minifyWhitespace: true,
   minifySyntax: true,
@@ -34,6 +36,19 @@ const FOR_NODE = {
     'undici',
     ...Object.keys(JSON.parse(readFileSync('package.json', 'utf8')).peerDependenciesMeta),
   ],
+};
+
+/**
+ * The classes that a simulation creates only for services, Maelstrom's programs and workloads. A `.conf` file has none
+ * of those, and with their imports they would be over a third of the code that its run has to load.
+ */
+const UNUSED_BY_CLASSIC = {
+  'src/runner/run/recovery/final-reads.ts': 'FinalReads',
+  'src/store/simulated/atomic-requests.ts': 'AtomicRequests',
+  'src/systems/maelstrom/maelstrom-hosting.ts': 'MaelstromHosting',
+  'src/systems/services/kernel-node.ts': 'KernelNode',
+  'src/systems/services/service-hosting.ts': 'ServiceHosting',
+  'src/systems/services/workload-requests.ts': 'WorkloadRequests',
 };
 
 /** @type {Group[]} The bundles of a group share the work of parsing. */
@@ -61,7 +76,10 @@ const GROUPS = [
     },
   },
   // Short names load faster. For a readable stack trace, `./Application run FILE` takes the main bundle.
-  { options: { ...FOR_NODE, minifyIdentifiers: true }, entries: { 'classic.cjs': 'src/cli/classic.ts' } },
+  {
+    options: { ...FOR_NODE, minifyIdentifiers: true, plugins: [omitClasses(UNUSED_BY_CLASSIC)] },
+    entries: { 'classic.cjs': 'src/cli/classic.ts' },
+  },
   // Vite has compiled the player, and left out the node's code.
   {
     options: { target: 'es2022', minifyWhitespace: true, legalComments: 'inline' },
@@ -121,6 +139,24 @@ async function buildGroup({ entries, options }) {
     replaceFile(locateInputs(name), [...inputs].filter(existsSync).join('\n'));
     utimesSync(locateInputs(name), startedAt, startedAt);
   }
+}
+
+/**
+ * Replaces each module with a class that has no instances, so `instanceof` still works. An import of any other name
+ * from it fails the build.
+ * @param {Record<string, string>} classByPath
+ * @returns {import('esbuild').Plugin}
+ */
+function omitClasses(classByPath) {
+  return {
+    name: 'omit-classes',
+    setup({ onLoad }) {
+      for (const [path, name] of Object.entries(classByPath))
+        onLoad({ filter: new RegExp(`/${path}$`) }, () => ({
+          contents: `export class ${name} { constructor() { throw new Error('this bundle omits ${name}'); } }`,
+        }));
+    },
+  };
 }
 
 /** @param {string} name */

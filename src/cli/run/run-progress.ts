@@ -8,7 +8,8 @@ export class RunProgress {
   readonly #endTick: number;
   /** The real time of each host since the last update. */
   readonly #waitedMs = new Map<string, number>();
-  #updatedAt = performance.now();
+  /** Unset before the first step, since `performance` loads modules that a run without real programs does not need. */
+  #updatedAt: number | undefined;
 
   constructor(endTick: number) {
     this.#endTick = endTick;
@@ -25,6 +26,7 @@ export class RunProgress {
 
   #add({ hostName, nowNs, waitedMs }: ObservedStep): void {
     this.#waitedMs.set(hostName, (this.#waitedMs.get(hostName) ?? 0) + waitedMs);
+    this.#updatedAt ??= performance.now() - waitedMs;
     const elapsedMs = performance.now() - this.#updatedAt;
     if (elapsedMs < UPDATE_INTERVAL_MS) return;
     const [busiest, busyMs] = [...this.#waitedMs].reduce((most, host) => (host[1] > most[1] ? host : most));
