@@ -39,11 +39,13 @@ const FOR_NODE = {
 };
 
 /**
- * The classes that a simulation creates only for services, Maelstrom's programs and workloads. A `.conf` file has none
+ * The classes that a simulation creates only for own nodes, services, Maelstrom's programs and workloads. A `.conf` file has none
  * of those, and with their imports they would be over a third of the code that its run has to load.
  */
 const UNUSED_BY_CLASSIC = {
   'src/runner/run/recovery/final-reads.ts': 'FinalReads',
+  'src/store/own/own-node-observer.ts': 'OwnNodeObserver',
+  'src/systems/protocol/own-node-hosting.ts': 'OwnNodeHosting',
   'src/store/simulated/atomic-requests.ts': 'AtomicRequests',
   'src/systems/maelstrom/maelstrom-hosting.ts': 'MaelstromHosting',
   'src/systems/services/kernel-node.ts': 'KernelNode',

@@ -43,7 +43,10 @@ const arcLayer = ref<HTMLCanvasElement>();
 const packetLayer = ref<HTMLCanvasElement>();
 const menu = ref<InstanceType<typeof ActionMenu>>();
 const requestDialog = ref<InstanceType<typeof RequestDialog>>();
-const { world, hasPositions, placedNodes, nodes, displayedRing, viewer, partitions } = useRingState(player, props);
+const { world, hasPositions, placedNodes, nodes, displayedRing, viewer, partitions } = useRingState(
+  player,
+  props,
+);
 
 /** The text in the center: whose view is displayed, or else how many hosts are up. */
 const caption = computed(() => {

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
-import { findExample } from '../../../src/runner/open/examples.ts';
+import { locateTestcase } from '../../../src/runner/open/examples.ts';
 import { loadTestcase } from '../../../src/runner/open/load.ts';
 import { runTestcase } from '../../../src/runner/open/run-testcase.ts';
 import type { Variation } from '../../../src/runner/run/variation.ts';
@@ -43,9 +43,9 @@ export function writeNode(t: ExecutionContext, source: string | readonly Edit[])
   return file;
 }
 
-/** Loads an example by its name, and returns a function that runs one seed. */
+/** Loads a file or an example, and returns a function that runs one seed. */
 export function open(name: string, flags: Variation) {
-  const testcase = loadTestcase(join(testcases, findExample(name) ?? name), flags);
+  const testcase = loadTestcase(locateTestcase(name), flags);
   return (seed = 1) => {
     const result = runTestcase({ testcase, scenario: testcase.build(seed), folder: undefined });
     const failures = [

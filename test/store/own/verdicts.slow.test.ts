@@ -1,7 +1,7 @@
-import { readdirSync } from 'node:fs';
+import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
-import { testcases } from '../../cli/application.ts';
+import { temporaryFolder, testcases } from '../../cli/application.ts';
 import { IS_SOAK } from '../../soak.ts';
 import { type Edit, KEEPS_SURPLUS, OTHER_HASH, open, REFERENCE, writeNode } from './edited-node.ts';
 
@@ -112,7 +112,7 @@ test('the classic testcases accept another hash, and a delete that erases its en
 
 test('unfinished nodes earn the points that the tutorial promises', (t) => {
   const earn = (name: string, edit: Edit) => open(name, { protocol: writeNode(t, [edit]) })().points?.earned;
-  t.is(earn('singlefailure.conf', NO_REMOVAL), 10);
+  t.is(earn('singlefailure.conf', NO_REMOVAL), 20);
   t.is(earn('read.conf', NO_REPAIR), 24);
 });
 
@@ -126,11 +126,12 @@ test('a node with only membership earns those points, and is told what a store n
   t.regex(open('read.conf', { protocol })().failures[0]?.why ?? '', /requested.*replicas.*records/);
 });
 
-test('a key whose copies all crash is a fact, and no fault of the node', (t) => {
-  const { kinds, facts } = open('read.conf', {
-    protocol: REFERENCE,
-    set: { removeAfterTicks: '80', nodes: '7' },
-  })();
-  t.deepEqual(kinds, []);
-  t.not(facts?.figures.lostKeys, 0);
+test('a key whose copies all crash is a fact, and a run that is too short says what it has not checked', (t) => {
+  const file = join(temporaryFolder(t), 'a.yaml');
+  const faults = '[{ at: 20, operation: { create: k, value: a } }, { at: 30, crash: { replicas-of: k, ranks: [0, 1, 2] } }]';
+  for (const [end, unchecked] of [[330, undefined], [329, 'short']]) {
+    writeFileSync(file, `{ title: a, profile: classic, checkState: true, faults: ${faults}, end: ${end} }`);
+    const { kinds, facts } = open(file, { protocol: REFERENCE })();
+    t.deepEqual([kinds, facts?.figures.lostKeys, facts?.unchecked], [[], 1, unchecked]);
+  }
 });
