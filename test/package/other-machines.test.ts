@@ -66,8 +66,8 @@ for (const [argument, reason] of [
 
 needs(TRACER).test("the compiler's warnings are errors only on request", (t) => {
   const { run } = copyCheckout(t, { cc: 'echo "$*"', 'musl-gcc': 'echo "$*"' });
-  t.notRegex(run(`make ${TRACER_FILE}`).stdout, /-Werror/);
-  t.regex(run(`TRACER_CFLAGS=-Werror make ${TRACER_FILE}`).stdout, /-Werror.*-DVDSO/);
+  t.notRegex(run(`make ${TRACER_FILE}`).stderr, /-Werror/);
+  t.regex(run(`TRACER_CFLAGS=-Werror make ${TRACER_FILE}`).stderr, /-Werror.*-DVDSO/);
 });
 
 test('a checkout with core.autocrlf=true has no carriage returns', (t) => {
