@@ -39,13 +39,14 @@ const FOR_NODE = {
 };
 
 /**
- * The classes that a simulation creates only for own nodes, services, Maelstrom's programs and workloads. A `.conf` file has none
+ * What a simulation calls only for own nodes, services, Maelstrom's programs, workloads and rounds of faults. A `.conf` file has none
  * of those, and with their imports they would be over a third of the code that its run has to load.
  */
 const UNUSED_BY_CLASSIC = {
   'src/runner/run/recovery/final-reads.ts': 'FinalReads',
   'src/store/own/own-node-observer.ts': 'OwnNodeObserver',
   'src/systems/protocol/own-node-hosting.ts': 'OwnNodeHosting',
+  'src/sim/nemesis/start-scripts.ts': 'startScripts',
   'src/store/simulated/atomic-requests.ts': 'AtomicRequests',
   'src/systems/maelstrom/maelstrom-hosting.ts': 'MaelstromHosting',
   'src/systems/services/kernel-node.ts': 'KernelNode',
@@ -79,7 +80,7 @@ const GROUPS = [
   },
   // Short names load faster. For a readable stack trace, `./Application run FILE` takes the main bundle.
   {
-    options: { ...FOR_NODE, minifyIdentifiers: true, plugins: [omitClasses(UNUSED_BY_CLASSIC)] },
+    options: { ...FOR_NODE, minifyIdentifiers: true, plugins: [omitModules(UNUSED_BY_CLASSIC)] },
     entries: { 'classic.cjs': 'src/cli/classic.ts' },
   },
   // Vite has compiled the player, and left out the node's code.
@@ -144,18 +145,18 @@ async function buildGroup({ entries, options }) {
 }
 
 /**
- * Replaces each module with a class that has no instances, so `instanceof` still works. An import of any other name
- * from it fails the build.
- * @param {Record<string, string>} classByPath
+ * Replaces each module with one function that throws. In place of a class, it still works with `instanceof`.
+ * An import of any other name from the module fails the build.
+ * @param {Record<string, string>} exportByPath
  * @returns {import('esbuild').Plugin}
  */
-function omitClasses(classByPath) {
+function omitModules(exportByPath) {
   return {
-    name: 'omit-classes',
+    name: 'omit-modules',
     setup({ onLoad }) {
-      for (const [path, name] of Object.entries(classByPath))
+      for (const [path, name] of Object.entries(exportByPath))
         onLoad({ filter: new RegExp(`/${path}$`) }, () => ({
-          contents: `export class ${name} { constructor() { throw new Error('this bundle omits ${name}'); } }`,
+          contents: `export function ${name}() { throw new Error('this bundle omits ${name}'); }`,
         }));
     },
   };
