@@ -1,6 +1,9 @@
 import vue from '@vitejs/plugin-vue';
 import { defineConfig } from 'vite';
 
+/** esbuild accepts the import of a type without the word `type`, and the player must accept any node that `make` builds. */
+const LIKE_ESBUILD = { shimMissingExports: true };
+
 /**
  * Builds a static site that works offline and under any base path: URLs are relative and nothing is loaded from a
  * CDN.
@@ -10,7 +13,7 @@ export default defineConfig({
   base: './',
   plugins: [vue()],
   define: { __VUE_OPTIONS_API__: 'false' },
-  worker: { format: 'es' },
+  worker: { format: 'es', rollupOptions: LIKE_ESBUILD },
   build: {
     outDir: '../../dist/site',
     emptyOutDir: true,
@@ -22,6 +25,7 @@ export default defineConfig({
     // Collect the licenses of the bundled dependencies.
     license: { fileName: 'third-party.md' },
     rollupOptions: {
+      ...LIKE_ESBUILD,
       // Silence the warning about slow plugins.
       checks: { pluginTimings: false },
       input: ['index', 'live', 'recorded'].map((name) => `${import.meta.dirname}/${name}.html`),

@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { machine } from 'node:os';
 import { join } from 'node:path';
 import test, { type ExecutionContext } from 'ava';
@@ -89,4 +89,13 @@ test('types are checked for lint and the package, and not for the player', (t) =
   t.is(listSteps('site'), 'vite.config');
   t.is(listSteps('lint'), 'tsc -b src,tsc -p src/web');
   t.is(listSteps('package'), 'tsc -b src,tsc -p src/web,vite.config');
+});
+
+test('the player builds with a node that has type errors', (t) => {
+  const { cwd, run } = copyCheckout(t);
+  symlinkSync(join(repositoryRoot, 'node_modules'), join(cwd, 'node_modules'));
+  const mistakes = "import { DetectorName } from './settings.ts'; const unused: DetectorName = 1;";
+  appendFileSync(join(cwd, 'src/store/node/node.ts'), mistakes);
+  const { status, stderr } = run('make -o node_modules/.package-lock.json site');
+  t.is(status, 0, stderr);
 });
