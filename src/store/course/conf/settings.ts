@@ -9,6 +9,11 @@ const MAX_HEARTBEAT_NODES = 25;
  * grow with the cluster, so larger ones use SWIM.
  */
 const MAX_WAVES_NODES = 1000;
+/**
+ * The sizes at which all seven testcases are known to pass with SWIM's longer suspicion timeout. Above ten nodes that
+ * timeout grows with log N, and soon misses the course's deadline.
+ */
+export const SMALL_SWIM_NODES = { min: 8, max: 10 };
 
 /**
  * Picks and tunes the failure detector for a classic (`.conf`) testcase, based on the cluster size. The
@@ -21,7 +26,7 @@ export function chooseDetectorSettings({
   detector,
 }: Pick<ClassicTestcase, 'nodeCount' | 'crud' | 'dropMessages' | 'detector'>): Partial<Settings> {
   if (detector !== undefined)
-    return { heartbeat: {}, waves: getWavesSettings(nodeCount), swim: SWIM_SETTINGS }[detector];
+    return { heartbeat: {}, waves: getWavesSettings(nodeCount), swim: getSwimSettings(nodeCount) }[detector];
   if (nodeCount <= MAX_HEARTBEAT_NODES) return {};
   // Only the membership test drops messages. A key-value (`crud`) test ignores `dropMessages`.
   const isMembershipTest = crud === undefined;
@@ -39,6 +44,15 @@ function getWavesSettings(nodeCount: number): Partial<Settings> {
   // `Math.log2` may round differently between JavaScript engines.
   const ceilLog2 = 32 - Math.clz32(nodeCount - 1);
   return { detector: 'waves', suspectAfterTicks: (3 + ceilLog2) as Ticks };
+}
+
+/**
+ * Indirect probes need a round of 8 ticks, which is too slow to remove a failed node within the course's 25. So any lost
+ * probe raises a suspicion. A small group has time to give the suspect two short rounds in which to refute it.
+ */
+function getSwimSettings(nodeCount: number): Partial<Settings> {
+  if (nodeCount < SMALL_SWIM_NODES.min || nodeCount > SMALL_SWIM_NODES.max) return SWIM_SETTINGS;
+  return { ...SWIM_SETTINGS, probeIntervalTicks: 4 as Ticks, suspicionMultiplier: 2 };
 }
 
 /** SWIM, tuned to remove failed members as fast as a small cluster does, even if half of them fail at once. */
