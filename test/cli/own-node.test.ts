@@ -42,6 +42,12 @@ test('an impossible state is shrunk to a scenario that fails only with the bug',
   t.not((await run('small.yaml --protocol reference-node/reference-node.ts')).status, 1);
 });
 
+test('a stale read is explained by what each replica has served', async (t) => {
+  const { run } = prepare(t, [['.sort((a, b) => compare(a.version, b.version))', '']]);
+  const { stdout } = await run('explain 2-a-read-returns-the-newest-value --protocol node.ts --futures 0');
+  t.regex(stdout, /applies operation.*finds 'new'.*finds 'old'.*replies to the scenario: 'old'/s);
+});
+
 test('a sweep runs the node in its workers, and is not resumed after an edit', async (t) => {
   const { folder, run } = prepare(t, 'export default () => ({});');
   const line = 'sweep create.conf --protocol node.ts --seeds 1 --workers 1';

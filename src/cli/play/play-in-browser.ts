@@ -7,6 +7,7 @@ import { describeSystemError, isSystemError } from '../../base/os/system-error.t
 import { badInput, badUsage } from '../../base/os/user-error.ts';
 import { type OpenedRun, openRun, type RunTarget } from '../../runner/open/open-run.ts';
 import { formatScenario } from '../../runner/open/parse/format-scenario.ts';
+import { isScenarioFile } from '../../runner/open/parse/testcase.ts';
 import { describeServicesRun } from '../../runner/report/pages/describe-services-run.ts';
 import type { ScenarioChange } from '../../runner/report/recording/change.ts';
 import { PLAIN } from '../../runner/report/terminal/paint.ts';
@@ -121,15 +122,14 @@ function formatRunFragment(
   { file, loss, set, protocol, name, scenario, saved }: OpenedRun,
   changes: readonly object[],
 ): string {
+  const title = protocol === undefined ? name : `${name} with ${basename(protocol)}`;
+  // A link has no place for `--loss` and `--set`, nor for the checkers that an own node replaces in a scenario.
+  const isAsWritten = !isVaried({ loss, set }) && (protocol === undefined || !isScenarioFile(file));
   return formatFragment({
-    // A link has no place for `--loss` and `--set`, so such a run is written out as a scenario.
-    ...(!isVaried({ loss, set, protocol })
-      ? { file: name + extname(file), text: readTestcaseText(file) }
-      : {
-          file: `${name}${protocol ? ` with ${basename(protocol)}` : ''}.yaml`,
-          protocol,
-          text: formatScenario(scenario),
-        }),
+    ...(isAsWritten
+      ? { file: title + extname(file), text: readTestcaseText(file) }
+      : { file: `${title}.yaml`, text: formatScenario(scenario) }),
+    protocol,
     seed: scenario.seed,
     // Changes alter the digest, so there is nothing to compare.
     digest: changes.length === 0 ? saved?.digest : undefined,

@@ -2,10 +2,10 @@ import type { Key, NodeId, RequestId } from '../../base/model/ids.ts';
 import type { Level } from '../../base/model/operation.ts';
 import type { TraceWitness } from '../../check/trace/witness.ts';
 import { CHECKER_MEANINGS } from '../../sim/scenario/expectation.ts';
+import { type Scenario } from '../../sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import type { Wording } from '../../sim/trace/format/wording.ts';
 import { resolveSettings } from '../../store/node/profiles.ts';
-import type { Settings } from '../../store/node/settings.ts';
 import { mentionsAnyKey } from '../../store/simulated/split-message.ts';
 import { createWording } from '../run/create-wording.ts';
 import type { JudgedRow } from '../run/judge.ts';
@@ -15,6 +15,7 @@ import { createFocus, type Focus } from './focus.ts';
 import { draftCallLines } from './format-calls.ts';
 import { draftCopyLines } from './format-copies.ts';
 import { draftMembershipLines, findObservedMembers } from './format-members.ts';
+import { draftOwnOperationLines } from './format-own-node.ts';
 import { draftNoteLines } from './format-protocol-notes.ts';
 import { draftReadLines } from './format-read.ts';
 import { draftReplicaChangeLines } from './format-replica-changes.ts';
@@ -108,7 +109,7 @@ function tellByEvents(recording: Recording, witness: TraceWitness): Steps {
   const toTick = focus.isAboutStoredRecords ? (events.at(-1)?.tick ?? 0) : Math.max(...ticks);
   const storyPart = focus.isAboutMembership
     ? buildMembershipPart(graph, witness, witnessIndexes, focus)
-    : buildOperationsPart(graph, witnessIndexes, focus, resolveSettings(scenario), wording);
+    : buildOperationsPart(graph, witnessIndexes, focus, scenario, wording);
   const maelstromCalls = draftCallLines(events, witness, scenario);
   // The ticks whose faults get lines of their own. Faults from before then are listed as conditions.
   const faultTicks = { from: focus.isAboutMembership ? 0 : fromTick, to: maelstromCalls?.lastTick ?? toTick };
@@ -167,10 +168,11 @@ function buildOperationsPart(
   graph: CausalGraph,
   witnessIndexes: readonly number[],
   focus: Focus,
-  settings: Settings,
+  scenario: Scenario,
   wording: Wording,
 ): StoryPart {
   const { events } = graph;
+  const settings = resolveSettings(scenario);
   const wideFocus = widenFocus(events, focus, witnessIndexes);
   const surveyIndexes = focus.isAboutStoredRecords ? findSurveyIndexes(events) : [];
   const relevantIndexes = selectRelevantEvents(graph, [...witnessIndexes, ...surveyIndexes], wideFocus);
@@ -180,6 +182,7 @@ function buildOperationsPart(
     witnessTraces.filter(({ operation }) => operation.kind !== 'read' && operation.key === key);
   const operationLines = traces.flatMap((trace) => {
     if (!focus.requests.has(trace.id)) return [draftEarlierWriteLine(trace, wording)];
+    if (scenario.protocol?.ownNode) return draftOwnOperationLines(trace, wording);
     const { kind, key } = trace.operation;
     return kind === 'read'
       ? draftReadLines(trace, listWrites(key), wording)

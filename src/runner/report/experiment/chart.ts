@@ -56,7 +56,7 @@ export function formatExperimentChart(sweep: SweepReport): string {
     const y = legendTop + (index + 1) * LEGEND_LINE;
     return `<path d="M${LEFT} ${y - 4}h28" ${formatStroke(index)}/>${formatText(LEFT + 36, y, name, 'start')}`;
   });
-  const notes = formatConstantFacts([...(haveAllPassed ? [`${PASSED_PANEL.title} 100`] : []), ...constant])
+  const notes = formatConstantFacts([...(haveAllPassed ? [`${PASSED_PANEL.title} = 100`] : []), ...constant])
     .flatMap((note) => wrapLines(note, NOTE_WIDTH).split('\n'))
     .map((line, index) =>
       formatText(LEFT, legendTop + (series.size + index + 1) * LEGEND_LINE, line, 'start'),

@@ -31,6 +31,8 @@ const MAIN_FACTS: readonly MainFact[] = [
 
 /** Figures that lie within this part of the largest one count as equal. */
 const TOLERANCE = 0.1;
+/** Between 95 % and 100 % of successes, there is much to see. */
+const SUCCESS_TOLERANCE = 0.02;
 
 interface ChosenFacts {
   readonly differing: readonly MainFact[];
@@ -48,22 +50,20 @@ export function chooseFacts({ testcases }: SweepReport): ChosenFacts {
   const constant = testcases.length === 1 ? [] : measured.filter((fact) => isConstant(listRows(fact), fact));
   return {
     differing: measured.filter((fact) => !constant.includes(fact)),
-    constant: constant.map((fact) => `${fact.title.join(' ')} ${formatRange(listRows(fact), fact)}`),
+    constant: constant.map((fact) => `${fact.title.join(' ')} = ${formatRange(listRows(fact), fact)}`),
   };
 }
 
-/** The worst run varies by chance, so it only matters if it shows what the median hides: a `never`, or more than none. */
+/** The worst run varies by chance, so it only matters if it shows what the median hides: a `never`, or any flaw at all. */
 function isConstant(rows: readonly (FactStatistic | undefined)[], { name }: MainFact): boolean {
-  // Between 99 % and 100 % of successes, the difference is in the failures.
-  const toNumber = (value: FactValue): number =>
-    name === 'successShare' ? 1 - Number(value) : Number(value);
+  const [flawless, tolerance] = name === 'successShare' ? [1, SUCCESS_TOLERANCE] : [0, TOLERANCE];
   const medians: number[] = [];
   for (const row of rows) {
-    if (row === undefined || row.never > 0 || (toNumber(row.median) === 0 && toNumber(row.worst) > 0))
+    if (row === undefined || row.never > 0 || (row.median === flawless && row.worst !== flawless))
       return false;
-    medians.push(toNumber(row.median));
+    medians.push(Number(row.median));
   }
-  return Math.min(...medians) >= (1 - TOLERANCE) * Math.max(...medians);
+  return Math.min(...medians) >= (1 - tolerance) * Math.max(...medians);
 }
 
 function formatRange(rows: readonly (FactStatistic | undefined)[], { scale }: MainFact): string {

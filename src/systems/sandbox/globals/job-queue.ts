@@ -15,6 +15,7 @@ export class JobQueue {
 
   shift(): Job | undefined {
     const job = this.#jobs[this.#headIndex];
+    if (job === undefined) return undefined;
     this.#headIndex += 1;
     if (this.#headIndex >= this.#jobs.length) this.clear();
     return job;
