@@ -38,7 +38,7 @@ test('an impossible state is shrunk to a scenario that fails only with the bug',
     (await run('shrink 4-keys-move-to-new-nodes --protocol node.ts --runs 12 --out small.yaml')).stdout,
   );
   t.is(command, 'small.yaml --protocol node.ts');
-  t.regex((await run(command)).stdout, /a key is kept on the wrong node/);
+  t.regex((await run(`explain ${command}`)).stdout, /a key is kept on the wrong node.*create.*now holds/s);
   t.not((await run('small.yaml --protocol reference-node/reference-node.ts')).status, 1);
 });
 

@@ -4,14 +4,16 @@ why: >-
   it must win on all replicas. A vote that arrives twice must count once.
 profile: classic
 cluster: { nodes: 10 }
+settings: { antiEntropyIntervalTicks: 10 }
 faults:
+  - { at: 50, duplicate: 100%, until: 240 }
   - { at: 60, operation: { create: apple, value: old } }
   - { at: 60, operation: { create: Berlin, value: old } }
   - { at: 60, operation: { create: cello, value: old } }
   - { at: 60, operation: { create: D7, value: old } }
   - { at: 60, operation: { create: eagle, value: old } }
   - { at: 60, operation: { create: 42nd, value: old } }
-  - { at: 90, duplicate: 100%, until: 200 }
+  - { at: 60, operation: { create: fig, value: old } }
   - { at: 90, reorder: 1/2, by: 4, until: 200 }
   - { at: 100, operation: { update: apple, value: red } }
   - { at: 100, operation: { update: apple, value: green } }
@@ -31,6 +33,11 @@ faults:
   - { at: 150, operation: { update: 42nd, value: red } }
   - { at: 150, operation: { update: 42nd, value: green } }
   - { at: 150, operation: { update: 42nd, value: blue } }
+  # Only one replica can be reached, and its vote arrives twice.
+  - { at: 220, partition: { isolate: { replicas-of: fig, ranks: [secondary, tertiary] } }, until: 225 }
+  - { at: 220, operation: { update: fig, value: red } }
+  - { at: 220, operation: { update: fig, value: green } }
+  - { at: 220, operation: { update: fig, value: blue } }
 end: 550
 checkState: true
 expect: { all-answered: holds }

@@ -26,6 +26,7 @@ export default function start(node: StoreContext<Message>): StoreHandlers<Messag
   node.setTimer('tick', 1);
   return {
     elapsed() {
+      // A timer fires once. Without this line, the node falls silent.
       node.setTimer('tick', 1);
       // Step 1: send all heartbeats that you know to a few random members, or to the introducer if you know none.
       if (node.id !== INTRODUCER)

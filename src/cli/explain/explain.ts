@@ -19,6 +19,7 @@ import { formatLeadUp } from '../../runner/report/lead-up.ts';
 import { type OddsEstimate, runAndWriteReport, writeReport } from '../../runner/report/pages/write-report.ts';
 import { formatRaceFinding } from '../../runner/report/race.ts';
 import { formatViolations } from '../../runner/report/terminal/facts.ts';
+import { formatKeyStory } from '../../runner/report/terminal/key-story.ts';
 import { formatOdds } from '../../runner/report/terminal/odds.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { formatMissedPoints } from '../../runner/report/terminal/points.ts';
@@ -127,6 +128,7 @@ function explainAndWriteReport(opened: OpenedRun, options: ExplainOptions, paint
       : [];
   out.lines(missedPoints);
   const witness = checkerResult?.witness;
+  if (missedPoints.length > 0 && witness === undefined) out.lines(formatKeyStory(recording));
   const explanation =
     checkerResult === undefined || witness === undefined
       ? undefined

@@ -122,6 +122,7 @@ export class RunPrinter {
     const formatter = RUN_FORMATTERS[this.#testcase.kind];
     this.#print(this.#heldActs);
     this.#print(formatter.formatResult({ ...run, scenario: this.#scenario }, this.#paint));
-    return { ...run.result, score: formatter.formatScore(run.result) };
+    const state = run.result.facts?.violations.length ? ', impossible state' : '';
+    return { ...run.result, score: formatter.formatScore(run.result) + state };
   }
 }

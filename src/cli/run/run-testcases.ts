@@ -57,7 +57,11 @@ export async function runTestcases(testcases: readonly Testcase[], options: RunO
     const result = await runGuarded(command, () => runAndPrint(testcase, context)).catch(async (error) => {
       if (!(error instanceof CustomProtocolError)) throw error;
       const scenario = testcase.build(seed);
-      print([formatKeyLine(identifyError(scenario, error), paint)]);
+      print([
+        scenario.protocol?.ownNode
+          ? `  ${paint.faint('reproduce')}  ${command}`
+          : formatKeyLine(identifyError(scenario, error), paint),
+      ]);
       if (runsServices(scenario)) print([`  logs  ${options.trace ? folder : join(folder, NODE_LOGS)}`]);
       // The page of services also shows a run that an error has ended.
       if (runsServices(scenario)) await report();

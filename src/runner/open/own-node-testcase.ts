@@ -54,7 +54,8 @@ function withOwnNode(scenario: Scenario, protocol: CustomProtocol, file: string)
     replaced.length > 0 &&
       `an own node has no versions that Orrery can read, so the checks of its state replace ${joinWithAnd(replaced)}`,
     mayMissWrites && 'these quorums need not overlap, so quorum-reads is not checked',
-    ignored.length > 0 && `only the built-in node uses the file's ${joinWithAnd(ignored)}`,
+    ignored.length > 0 &&
+      `the scenario's settings (${ignored.join(', ')}) are for the built-in node; only --set changes those of an own node`,
   ];
   return {
     ...scenario,

@@ -33,7 +33,7 @@ export function describeRegression(
       : `${checkerResult.checker}, ${checkerResult.witness.why}`;
   // A scenario that is shrunk again has its earlier violation.
   const why = scenario.why.replace(/(?:^|\. )Violation: .*/s, '');
-  const purpose = why === '' ? '' : `${why}. `;
+  const purpose = why === '' ? '' : `${why.replace(/\.$/, '')}. `;
   const { failover } = scenario.baseline ?? {};
   return {
     ...scenario,

@@ -56,6 +56,7 @@ export function findMisplacedKey(
   const held = copies.get(key) ?? [];
   const report = (kind: string, but: string): StateViolation => ({
     kind,
+    key,
     why: `${key} belongs on ${formatNodes(replicas)}, but ${but}`,
   });
   const mistaken = held.find(({ holder }) => !isSameList(holder.getReplicas(key), replicas))?.holder;

@@ -58,6 +58,8 @@ export interface StateViolation {
   readonly kind: string;
   /** A sentence about the first case. */
   readonly why: string;
+  /** Set if the copies of this key show how it came about. */
+  readonly key?: string;
 }
 
 /** What has become of a simulated run of the built-in store or of an own node. */

@@ -38,6 +38,7 @@ export class ValueAudit {
       if (value === write.value || this.#history.findLastTick(write.key, value) >= write.beginTick) continue;
       this.#unstored ??= {
         kind: 'a replica has not stored what it acknowledged',
+        key: write.key,
         why: `node ${replica.id} reported success at tick ${tick} for ${formatWrite(write)}, but then held ${formatRecord(record)}`,
       };
     }
@@ -62,12 +63,13 @@ export class ValueAudit {
         )
         .map(({ holder, record }) => ({
           kind: 'a copy differs from what the client wrote',
+          key,
           why: `node ${holder.id} holds ${formatRecord(record)} for ${key}, ${this.#history.isWritten(key, record.value) ? 'although the client was told that this write had no effect' : 'which no client wrote'}`,
         })),
     );
     if (denied === undefined) return [this.#unstored, ...invented];
     const why = `node ${denied.replica.id} stored ${formatWrite(denied.write)}, but the client was told that it had no effect; unless all replicas refuse a write, reply unknown`;
-    return [this.#unstored, { kind: 'a stored write is answered as failed', why }];
+    return [this.#unstored, { kind: 'a stored write is answered as failed', why, key: denied.write.key }];
   }
 
   /** Checks a key in a settled ring, in which all nodes name the same replicas. */
@@ -80,6 +82,7 @@ export class ValueAudit {
       `node ${node} has ${getValue(node) === null ? 'no copy' : `'${getValue(node)}'`}`;
     const report = (kind: string, but: string): StateViolation => ({
       kind,
+      key,
       why: `${key} belongs on ${formatNodes(replicas)}, but at the end ${but}`,
     });
     for (const replica of replicas) {

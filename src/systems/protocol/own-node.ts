@@ -158,7 +158,7 @@ export class OwnNode extends ProtocolNode implements OwnNodeView {
       this.#reject(
         'served gets a successful read of',
         value,
-        'the value as the third argument, or false if there is none',
+        'served(request, true, value), or served(request, false) if the key has no value',
       );
     port.recordServed(this, request, success, success ? value : null);
   }

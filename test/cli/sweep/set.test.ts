@@ -10,7 +10,8 @@ test('a table is the same with other workers and after --resume, and its failure
   const sweep = 'sweep singlefailure.conf --set removeAfterTicks=20,900 --set nodes=4';
   const { status, stdout } = await run(`${sweep} --seeds 2 --workers 1`);
   t.is(status, 1);
-  t.regex(stdout, /20 +4 +2\/2 +0 \(0\) +20 \(20\).*\n +900 +4 +0\/2 +0 \(0\) +never \(never in 2\)/);
+  t.regex(stdout, /20 +4 +2\/2 +20 \(20\).*\n +900 +4 +0\/2 +never \(never in 2\)/);
+  t.regex(stdout, /About the same in all rows: false removals = 0;/);
   t.regex(readFileSync(join(folder, 'out/sweep/singlefailure/facts.svg'), 'utf8'), />never</);
   const resumed = await run(`${sweep} --seeds 4 --workers 1 --resume --csv`);
   t.regex(
@@ -33,7 +34,19 @@ test('a table is the same with other workers and after --resume, and its failure
 test('a table says where the detector changes, and where quorums need not overlap', async (t) => {
   const line = 'sweep singlefailure.conf --seeds 1 --workers 1 --set nodes=25,26 --set quorum=1';
   const { stdout } = await follow(line.split(' '), temporaryFolder(t));
-  t.regex(stdout.replaceAll(/\s+/g, ' '), /need not overlap.*heartbeat with 25 nodes; waves with 26 nodes/);
+  t.regex(stdout.replaceAll(/\s+/g, ' '), /need not overlap.*rows with nodes=26 also have .*detector=waves/);
+});
+
+test('the flags that a note names undo what a loss has changed besides', async (t) => {
+  const run = async (line: string) =>
+    (await follow(line.split(' '), temporaryFolder(t))).stdout.replaceAll(/\s+/g, ' ');
+  const sweep = 'sweep create.conf --seeds 1 --workers 1 --set loss=0.1 --set latency=1,2..3';
+  const [, flags = ''] =
+    /all rows also have .*resendIntervalTicks=3.* add((?: --set \S+)+)/.exec(await run(sweep)) ?? [];
+  t.regex(flags, /resendIntervalTicks=0/);
+  const undone = await run(sweep + flags);
+  t.regex(undone, / 2\.\.3 .* 1\/1 .*5 \(5\) 6 \(6\)/);
+  t.notRegex(undone, /also have/);
 });
 
 test('too many values are refused before any run', async (t) => {

@@ -36,10 +36,7 @@ test('whatever a swarm draws is read back as it was written', (t) => {
 
 test('the classic testcases are read back as they were written, but as YAML without the check of their state', (t) => {
   for (const file of filesUnder('testcases').filter((path) => path.endsWith('.conf'))) {
-    const { checksState: _, ...scenario } = buildClassic(
-      parseClassic(readFileSync(join(repositoryRoot, file), 'utf8'), file),
-      1,
-    );
+    const scenario = buildClassic(parseClassic(readFileSync(join(repositoryRoot, file), 'utf8'), file), 1);
     assertSame(t, readBack(scenario), scenario, file);
   }
 });
