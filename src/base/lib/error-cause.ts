@@ -172,8 +172,18 @@ export function selectLastWords<Line extends { readonly tick: number }>(
 /** Returns the one line of a log that a message should quote as its error. */
 export function findLastError(log: readonly string[]): string | undefined {
   const lines = log.flatMap(toPlainLines);
-  const named = lines.findLast((line) => NAMED_ERROR.test(line));
+  const index = lines.findLastIndex((line) => NAMED_ERROR.test(`${line} `));
+  const named = lines[index];
+  if (named?.trimEnd().endsWith(':'))
+    return [named.trim(), ...listMessageLines(lines.slice(index + 1))].join(' ');
   return (named ?? listCrashes(lines).at(-1) ?? lines.findLast((line) => LOUD_ERROR.test(line)))?.trim();
+}
+
+/** A message that begins with a line break, as those of Prisma do, has its cause in the last line before the stack. */
+function listMessageLines(rest: readonly string[]): readonly string[] {
+  const end = rest.findIndex((line) => AFTER_MESSAGE.test(line));
+  const lines = rest.slice(0, end < 0 ? MAX_FURTHER_LINES : end).map((line) => line.trim());
+  return lines.length > MAX_FURTHER_LINES ? [...lines.slice(0, 1), '…', ...lines.slice(-1)] : lines;
 }
 
 /** One panic often causes another, and a program may survive an exception and then log a fatal error. So all count. */

@@ -217,3 +217,15 @@ test('several body parameters of Swagger are the fields of one object', async (t
   const { operations } = await parse({ swagger: '2.0', paths: { '/pets': { post: { parameters } } } });
   t.like(operations[0].body, { kind: 'object', fields: [{ name: 'name' }, { name: 'breed' }] });
 });
+
+test('an error whose message begins with a line break is quoted with its later lines', (t) => {
+  const stack = '    at create (server.js:6:1)';
+  t.is(
+    findLastError(['QueryError: ', 'create failed:', '', 'no berth', stack, 'GET / 500']),
+    'QueryError: create failed: no berth',
+  );
+  t.is(
+    findLastError([`QueryError:\nfirst\n${'code\n'.repeat(9)}no berth\n${stack}`]),
+    'QueryError: first … no berth',
+  );
+});
