@@ -2,6 +2,9 @@ import test from 'ava';
 import { readScenarioFile } from '../../../src/runner/open/parse/scenario-file.ts';
 import { groupActs } from '../../../src/runner/shrink/act-groups.ts';
 import { findScripts, Interpreter } from '../../../src/sim/nemesis/interpreter.ts';
+import { mixRounds } from '../../../src/sim/nemesis/plan/select.ts';
+import { SWARM_KINDS } from '../../../src/sim/scenario/swarm/kinds.ts';
+import { SwarmRandom } from '../../../src/sim/scenario/swarm/swarm-random.ts';
 import { playDry } from './play-dry.ts';
 
 function buildSeeds(swarm = '', workload = '', length = 16) {
@@ -104,3 +107,46 @@ test('the load stays whole if the scripts can add no request to it', (t) => {
   const listPaces = (workload) => buildSeeds('', workload, 4).map((one) => one.workload.loop.everyTicks);
   t.deepEqual([listPaces('').includes(100), listPaces('once: 0').includes(100)], [true, false]);
 });
+
+const SIGNS = {
+  crash: ({ kind }) => kind === 'crash',
+  kill: ({ kind }) => kind === 'kill',
+  pause: ({ kind }) => kind === 'pause',
+  skew: ({ kind }) => kind === 'set-clock',
+  full: ({ disk }) => disk?.kind === 'full',
+  lost: ({ disk }) => disk?.kind === 'lost',
+  disk: ({ disk }) => disk?.kind === 'stall',
+  loss: ({ linkFault }) => linkFault?.kind === 'loss',
+  partition: ({ kind }) => kind === 'isolate',
+};
+
+for (const rounds of [1, 2]) {
+  test(`with rounds: ${rounds}, each listed fault has an act within 20 seeds`, (t) => {
+    const text = `services: { db: { command: db, hosts: 3, port: 80 } }
+workload: {}
+swarm: { rounds: ${rounds}, failover: 200, busy: false, faults: [${Object.keys(SIGNS)}] }`;
+    const { build } = readScenarioFile(text, 'x.yaml');
+    const acts = Array.from({ length: 20 }, (_, seed) => build(500 + seed).acts).flat();
+    for (const [kind, isSign] of Object.entries(SIGNS)) t.true(acts.some(isSign), kind);
+  });
+
+  test(`with rounds: ${rounds}, any 20 consecutive seeds draw all kinds, however long their list is`, (t) => {
+    const [{ roundLimits }] = buildSeeds('', '', 1);
+    for (const kinds of [SWARM_KINDS, ['crash', 'disk', 'skew'], ['lost', 'older', 'skew']]) {
+      const plan = { limits: { ...roundLimits, kinds, runsServices: false }, baseline: {} };
+      const runs = Array.from({ length: 45 }, (_, seed) =>
+        mixRounds(rounds, seed, { ...plan, random: new SwarmRandom(seed) }, kinds),
+      );
+      for (let first = 0; first < 25; first += 1)
+        t.is(
+          new Set(
+            runs
+              .slice(first, first + 20)
+              .flat(2)
+              .map(({ kind }) => kind),
+          ).size,
+          kinds.length,
+        );
+    }
+  });
+}

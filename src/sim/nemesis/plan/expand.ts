@@ -92,7 +92,8 @@ function expandRounds(file: ScenarioFile, seed: number, baseline: Baseline, row?
     file.recovery ?? Math.max(DEFAULT_RECOVERY_TICKS, FAILOVERS_PER_RECOVERY * failoverTicks);
   const [count, random] = [must(swarm.rounds, 'rounds'), new SwarmRandom(seed)];
   const plan = { limits, baseline, recoveryTicks, attempt: 0, random };
-  const selected = row ? selectRow(row, plan) : mixRounds(count, seed, plan);
+  const listed = isStated('swarm.faults') ? limits.kinds : [];
+  const selected = row ? selectRow(row, plan) : mixRounds(count, seed, plan, listed);
   const mayProbe =
     row || allowsProbes(must(planWorkload({ ...file, workload: planLoad(file, cluster, 1) }), 'a workload'));
   const pace =

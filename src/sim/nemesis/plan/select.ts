@@ -3,6 +3,7 @@
 import { must } from '../../../base/lib/assert.ts';
 import { MAX_SEED } from '../../../base/lib/random.ts';
 import type { RowRun, Step } from '../../scenario/rounds/scripts.ts';
+import type { SwarmKind } from '../../scenario/swarm/kinds.ts';
 import { SwarmRandom } from '../../scenario/swarm/swarm-random.ts';
 import { type CatalogueEntry, findReplicas, listCatalogue } from '../catalogue.ts';
 import { type FaultGenerator, LONG, type Plan } from '../generator.ts';
@@ -17,6 +18,8 @@ const LIKELIEST: readonly Step[] = [
   { kind: 'partition', target: 'leader', form: 'plain', failovers: LONG, outlastsFailover: true },
 ];
 const LIKELIEST_PER_RUN = 2;
+/** Any 20 consecutive seeds hold so many turns of other faults, and three seeds in a row with the likeliest. */
+const MAX_TURNS = 15;
 
 /** Returns why an entry cannot apply to this store. A promise holds even for a store that has written no file so far. */
 export function findObstacle(
@@ -49,7 +52,12 @@ export function selectRow({ name, ...run }: RowRun, plan: Plan): readonly (reado
 }
 
 /** Returns the steps of each round. Generators are dealt like cards, so that consecutive seeds soon have had them all. */
-export function mixRounds(count: number, seed: number, plan: Plan): readonly (readonly Step[])[] {
+export function mixRounds(
+  count: number,
+  seed: number,
+  plan: Plan,
+  listed: readonly SwarmKind[],
+): readonly (readonly Step[])[] {
   const { limits } = plan;
   const likeliest = LIKELIEST.map(
     (step): Step => (allows(limits, step) ? step : { ...step, target: 'leader' }),
@@ -57,11 +65,15 @@ export function mixRounds(count: number, seed: number, plan: Plan): readonly (re
   const firstCount = Math.min(LIKELIEST_PER_RUN, likeliest.length);
   // Only services can be observed.
   const deck = limits.runsServices && limits.kinds.length > 0 ? listAllowed(plan) : [];
+  const others = listed.filter((kind) => !likeliest.some((step) => step.kind === kind));
+  const due = count <= LIKELIEST_PER_RUN && listed.length > 1 ? listDueKinds(others, seed) : [];
   let { kinds } = limits;
   const drawSteps = (index: number): readonly Step[] => {
+    const random = plan.random.forPart(`rounds/${index}`);
+    if (due.length > 0 && index === Math.min(firstCount, count - 1))
+      return due.flatMap((kind) => anyFault({ ...plan, random, limits: { ...limits, kinds: [kind] } }));
     if (index < firstCount)
       return [must(likeliest[((seed % likeliest.length) + index) % likeliest.length], 'a round')];
-    const random = plan.random.forPart(`rounds/${index}`);
     const own = { ...plan, random, attempt: random.integer('attempt', { min: 0, max: 1 << 16 }) };
     const left = { ...limits, kinds };
     const generator = deal(deck, Math.abs(seed - 1) * (count - firstCount) + index - firstCount);
@@ -81,6 +93,13 @@ export function mixRounds(count: number, seed: number, plan: Plan): readonly (re
       kinds = kinds.filter((kind) => !isDestructive({ kind }));
     return steps;
   });
+}
+
+/** A cycle of seeds begins with the usual rounds. Its other seeds each get one of these kinds, or two of a very long list. */
+function listDueKinds(kinds: readonly SwarmKind[], seed: number): readonly SwarmKind[] {
+  const turnCount = Math.min(kinds.length, MAX_TURNS);
+  const cycle = LIKELIEST.length + turnCount;
+  return kinds.filter((_, index) => LIKELIEST.length + (index % turnCount) === ((seed || cycle) - 1) % cycle);
 }
 
 /** Returns the cards of each entry. */
