@@ -72,7 +72,7 @@ export function drawVictims(
 }
 
 function takeHosts(target: Target, order: readonly number[], group: HostGroup | undefined): number[] {
-  assert(target !== 'all-but-leader', 'only a step with a script can leave out the leader');
+  if (target === 'all-but-leader') return order.slice(1);
   if (target === 'majority') return order.slice(0, majorityOf(order.length));
   return order.slice(0, (target === 'minority' && group?.minority) || 1);
 }

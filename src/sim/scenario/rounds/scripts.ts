@@ -32,7 +32,7 @@ export interface Fault {
   readonly peers?: readonly number[] | undefined;
 }
 
-/** A number names one host. During a run, `one` is the host whose last fault is longest ago. */
+/** A number names one host. During a run, `one` is the host whose last fault is longest ago. `all-but-leader` needs a script. */
 export type Target = 'one' | 'minority' | 'majority' | 'all-but-leader' | 'all' | 'leader' | number;
 
 export interface Step extends Fault {
