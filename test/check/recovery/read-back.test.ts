@@ -25,6 +25,7 @@ function judge(...lines: readonly string[]) {
   return [
     ...(key?.lost.map(({ value }) => `lost ${value}`) ?? []),
     ...(disagree(key?.reads ?? []) ? ['diverged'] : []),
+    ...(key?.isInDoubt ? ['in doubt'] : []),
   ].join();
 }
 
@@ -63,5 +64,19 @@ for (const [title, expected, ...history] of [
     'take - 5 6 unknown',
     'read - 101 102',
   ],
+  ['a failed dequeue excuses nothing', 'lost 1', 'add 1 1 2', 'take 1 3 4 failed', 'read - 101 102'],
+  ['an empty dequeue excuses nothing', 'lost 1', 'add 1 1 2', 'take - 3 4', 'read - 101 102'],
+  [
+    'a final dequeue of unknown fate leaves a doubt',
+    'in doubt',
+    'add 1 1 2',
+    'take - 101 102 unknown',
+    'read - 103 104',
+  ],
+  ['it leaves none if nothing is missing', '', 'add 1 1 2', 'take - 101 102 unknown', 'read 1 103 104'],
+  ['it takes nothing from an empty queue', 'lost 1', 'add 1 1 2', 'read - 101 102', 'take - 103 104 unknown'],
+  ['an element that was seen can be lost', 'lost 1', 'add 1 1 2', 'read 1 3 4', 'read - 101 102'],
+  ['an element on one host is not lost', 'diverged', 'add 1 1 2', 'read - 101 102', 'read 1 103 104 ok 2'],
+  ['a dequeue is no final read', '', 'add 1 1 2', 'add 2 3 4', 'take 1 101 102'],
 ] as const)
   test(title, (t) => void t.is(judge(...history), expected));

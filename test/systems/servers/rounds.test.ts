@@ -1,4 +1,5 @@
 /** Runs real systems in rounds of faults: with the setting that keeps its promise, and with one that does not. */
+
 import { readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
@@ -6,6 +7,8 @@ import { prepareTestcase } from '../../../src/runner/open/load.ts';
 import { runAndJudge } from '../../../src/runner/run/judge-run.ts';
 import { addCoverage, type Coverage, listIdleActions } from '../../../src/runner/run/recovery/coverage.ts';
 import { dropSnapshots } from '../../../src/runner/run/snapshots.ts';
+import { isTried } from '../../../src/sim/nemesis/crash-point-watch.ts';
+import { runFirstOfRow } from '../../runner/search/grade/run-row.ts';
 import { IS_SOAK } from '../../soak.ts';
 import { buildReleased } from '../../store/server/build-released.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
@@ -221,3 +224,17 @@ for (const [title, { program, file: name, edits = {}, failure, soakSeeds = 5, is
     t.is(failure, undefined, 'no seed fails in this way');
   });
 }
+
+testWith([REDIS.program], 'Redis keeps its writes through power failures at its crash points', async (t) => {
+  const file = join(repositoryRoot, 'testcases/databases/rounds', `${REDIS.file}.yaml`);
+  const testcase = prepareTestcase({ file, text: readFileSync(file, 'utf8') });
+  t.teardown(() => dropSnapshots(testcase.build(1)));
+  const { grade } = await runFirstOfRow(testcase, 'crash-all');
+  t.deepEqual([grade.failed, grade.reasons], [[], {}]);
+  t.true(grade.passed.includes('acknowledged-writes'));
+  const tried = grade.crashPoints
+    .filter(isTried)
+    .map(({ name }) => name)
+    .join('\n');
+  for (const call of [/^write \S*aof/m, /^sync \S*aof/m]) t.regex(tried, call);
+});

@@ -128,7 +128,7 @@ export function runTrial(base: Scenario, planned: Trial): TrialResult & { readon
 }
 
 /** Dense faults may leave the load without a success. That is no doubt if the cluster serves again afterwards. */
-function excuseLoad(tally: Tally, { rounds }: Trial): Tally {
+export function excuseLoad(tally: Tally, { rounds }: Trial): Tally {
   const { workload: _, ...reasons } = tally.reasons;
   const isDense = rounds?.kind === 'aimed' || rounds?.kind === 'repeated';
   return isDense && tally.passed.includes('recovery') ? { ...tally, reasons } : tally;

@@ -19,9 +19,9 @@ const LOST = {
 };
 
 /** Only a run that is planned anew has the failures, as after an edit that shifts the timing. */
-async function retry({ row = 'kill', failures = [LOST], earlier = {}, reasons = {} }) {
+async function retry({ row = 'kill', failures = [LOST], earlier = {}, reasons = {}, run = {} }) {
   const state = { earlier: [{ ...LOST, promised: true, ...earlier }], found: [], cleanRuns: 0 };
-  const grade = { failed: [], idle: [], reasons, tested: { writesReadBack: 30 } };
+  const grade = { failed: [], idle: [], reasons, tested: { writesReadBack: 30 }, ...run };
   const runRow = async ({ trial }) => ({ grade, failures: trial ? [] : failures });
   const options = { firstSeed: 1, budget: new Budget(), accepted: new AcceptedKeys([]) };
   await runRetry(state, scenario, { runRow }, options, () => ({ record: { row }, scenario }));
@@ -67,4 +67,30 @@ test('an accepted key does not end the search for another key of its cause', asy
     state.found.map(({ failure }) => failure.isAccepted),
     [true, false],
   );
+});
+
+test('a run that has tested nothing is no clean run', async (t) => {
+  for (const run of [
+    { reasons: { tracer: '' } },
+    { idle: [LOST.checker] },
+    { failed: [LOST.checker] },
+    { tested: {} },
+    { refusedWrites: 0 },
+  ])
+    t.like(await retry({ row: 'full', failures: [], run }), { unseen: [{ runs: 0 }] });
+});
+
+test('saved faults break a promise only if they did before, and their row still has its star', async (t) => {
+  const options = { firstSeed: 1, budget: new Budget(), accepted: new AcceptedKeys([]) };
+  const runRow = async () => ({ failures: [LOST] });
+  for (const [row, promised, isPromised] of [
+    ['kill', true, true],
+    ['crash', true, false],
+    ['aimed', true, true],
+    ['survived', false, false],
+  ]) {
+    const state = { earlier: [{ ...LOST, promised }], found: [] };
+    await runRetry(state, scenario, { runRow }, options, () => ({ record: { row }, scenario }));
+    t.like(state.found, [{ isPromised }], row);
+  }
 });

@@ -37,3 +37,7 @@ test('a restarted primary counts as serving only when it has taken over again', 
     'restarted db',
   ]);
 });
+
+test('a primary that restarts before it is replaced has not come back from being a standby', async (t) => {
+  t.deepEqual((await run(t, '{ at: 500, kill: db1, until: 501 }')).hosts, { serving: [1], silent: [2] });
+});

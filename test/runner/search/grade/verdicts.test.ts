@@ -1,9 +1,40 @@
 /** The cells and the verdict of `grade`. */
 
 import test from 'ava';
+import { createGradeReport } from '../../../../src/runner/report/grade/report.ts';
 import { failure, grade, LOST, PASSED, STALE, TESTED } from './mock-grading.ts';
 
 const VERDICTS = [
+  ['one row fails and one is undecided', { kill: LOST, pause: { reasons: { tracer: 'why' } } }, {}, 'failed'],
+  [
+    'one of two failures is accepted',
+    { kill: LOST, pause: { failures: [failure('recovery')] } },
+    { accepted: ['recovery: x'] },
+    'failed',
+  ],
+  [
+    'a stronger model fails and the promised one is open',
+    { kill: { ...STALE, reasons: { register: 'why' } } },
+    { rest: 'expect: { register: regular }' },
+    'undecided',
+  ],
+  [
+    'one run reaches an assertion',
+    { 'no-fault': { unreached: ['a'] }, kill: { unreached: [] } },
+    {},
+    'passed',
+  ],
+  ['a mixture with faults that are not listed fails', { survived: LOST }, {}, 'passed'],
+  ['a mixture of the listed faults fails', { survived: LOST, 'survived-promised': LOST }, {}, 'failed'],
+  ['the baseline cannot use the store', {}, { baseline: { obstacle: {} } }, 'undecided'],
+  ['a baseline with doubts has no norm', { kill: LOST }, { baseline: { reasons: ['why'] } }, 'undecided'],
+  ['it has a norm, and a row fails', { kill: LOST }, { baseline: { reasons: ['why'], norm: {} } }, 'failed'],
+  [
+    'a promised row fails after an accepted one',
+    { 'kill-all': LOST, 'full-all': { failures: [failure('recovery')] } },
+    { swarm: 'faults: [kill, full]', accepted: ['acknowledged-writes: x'] },
+    'failed',
+  ],
   ['a promised row fails', { 'crash-all': LOST }, {}, 'failed'],
   ['only the mixed rounds fail', { 'own-rounds': LOST }, {}, 'failed'],
   ['a failure is accepted', { 'crash-all': LOST }, { accepted: ['acknowledged-writes: x'] }, 'passed'],
@@ -152,4 +183,65 @@ test('a silent former primary is a standby only if some run has seen one serve a
   const results = { 'no-fault': run([1], [2]), kill: run([1, 2], ['restarted db']) };
   t.is((await grade(results)).verdict, 'undecided');
   t.is((await grade({ ...results, crash: run(['restarted db'], [2]) })).verdict, 'passed');
+});
+
+test('a grading that is unfinished or stopped does not pass, and one failed store fails all', (t) => {
+  const failed = {
+    retries: [
+      { earlier: [failure('recovery')], found: [{ failure: failure('recovery'), isPromised: true }] },
+    ],
+  };
+  const judge = (isStopped, ...stores) =>
+    createGradeReport([{ isFinished: true }, ...stores], isStopped).report.verdict;
+  t.deepEqual(
+    [judge(false), judge(true), judge(false, {}), judge(true, {}, failed)],
+    ['passed', 'undecided', 'undecided', 'failed'],
+  );
+});
+
+test('a retry that breaks a promise counts, although a milder failure has the same cause', (t) => {
+  const open = { failure: failure('recovery'), isPromised: true };
+  for (const mild of [
+    { isPromised: false },
+    { failure: failure('recovery', false) },
+    { failure: { ...open.failure, isAccepted: true } },
+  ]) {
+    const retries = [{ earlier: [open.failure], found: [{ ...open, ...mild }, open] }];
+    t.is(createGradeReport([{ isFinished: true, retries }], false).report.verdict, 'failed');
+  }
+});
+
+test('an aimed run has only promised faults, and its failure or doubt decides the verdict', async (t) => {
+  const judge = async (failures, reasons) => {
+    const runTrial = async ({ rounds }, { kinds }) => {
+      t.deepEqual(kinds, ['pause', 'kill']);
+      return {
+        failures: rounds.kind === 'calm' ? [] : failures,
+        features: [],
+        doubts: [],
+        unreached: [],
+        tally: { ...PASSED, reasons },
+      };
+    };
+    const aimed = { ...LOST, failed: ['acknowledged-writes'] };
+    return (await grade({ aimed }, { swarm: 'faults: [kill, pause]', runTrial })).verdict;
+  };
+  t.deepEqual(
+    [await judge(LOST.failures, {}), await judge([], { recovery: 'why' })],
+    ['failed', 'undecided'],
+  );
+});
+
+test('each run of a row has the next seed and attempt, and the points that are left', async (t) => {
+  const [tasks, crashPoints] = [[], [{ name: 'a', tried: [] }]];
+  const runRow = async ({ name, seed, choice: { plan } }) => {
+    if (name === 'kill-all') tasks.push([seed, plan.attempt, plan.crashPoints?.length]);
+    return { failures: [], grade: { ...PASSED, crashPoints } };
+  };
+  await grade({}, { options: { graders: [{ runRow }], firstSeed: 7, seedCount: 3, rowNames: ['kill-all'] } });
+  t.deepEqual(tasks, [
+    [7, 0, undefined],
+    [8, 1, 1],
+    [9, 2, undefined],
+  ]);
 });

@@ -5,10 +5,14 @@ import { chooseSurvivors } from '../../../../src/sim/kernel/disk/survivors.ts';
 import { RandomStreams } from '../../../../src/sim/world/random-streams.ts';
 
 /** Returns the distinct outcomes of many power failures, sorted. A write is shown as its surviving ranges. */
-function listOutcomes(changes: readonly Change[], options = { tearsWrites: false }): readonly string[] {
+function listOutcomes(
+  changes: readonly Change[],
+  options = { tearsWrites: false },
+  committed: readonly Change[] = [],
+): readonly string[] {
   const dice = new Dice(new RandomStreams(1, undefined).openStream('test'));
   const outcomes = Array.from({ length: 2000 }, () =>
-    chooseSurvivors(changes, dice, options)
+    chooseSurvivors(changes, dice, options, new Set(committed))
       .flatMap(
         ({ change, ranges }) => ranges?.map(({ offset, length }) => `${offset}+${length}`) ?? change.kind,
       )
@@ -49,4 +53,69 @@ test('a write does not survive without the truncation before it', (t) => {
 
 test('a disk that tears writes stops at a sector in the middle', (t) => {
   t.deepEqual(listOutcomes([write(0, 1500)], { tearsWrites: true }), ['0+1024', '0+512']);
+});
+
+const RENAME: Change = { kind: 'rename', inode: 1, folder: 0, toFolder: 0 };
+const append = (offset: number, length: number): Change => ({ ...write(offset, length), oldSize: offset });
+const listCommitted = (...changes: readonly Change[]) => listOutcomes(changes, undefined, changes);
+
+test('a disk that tears writes keeps all names, and nothing of a single sector', (t) => {
+  t.deepEqual(listOutcomes([write(0, 5), RENAME], { tearsWrites: true }), ['rename']);
+  t.deepEqual(listOutcomes([write(0, 600)], { tearsWrites: true }), ['0+512']);
+});
+
+test('another disk never tears a block', (t) => {
+  t.deepEqual(listOutcomes([write(0, 4096)]), ['', '0+4096']);
+});
+
+test('a write survives without a rename, a later truncation, or the changes of another file', (t) => {
+  t.true(listOutcomes([RENAME, write(0, 5)]).includes('0+5'));
+  t.true(listOutcomes([write(0, 5), { kind: 'resize', inode: 1, size: 0 }]).includes('0+5'));
+  t.true(listOutcomes([{ kind: 'create', inode: 2, folder: 0 }, write(0, 5)]).includes('0+5'));
+  t.true(listOutcomes([{ ...write(0, 9), inode: 2 }, write(0, 5)]).includes('0+5'));
+});
+
+test('a lost append may leave its size, but only after a commit of the journal', (t) => {
+  t.deepEqual(listCommitted(append(10, 5)), ['', '10+5', '15+0']);
+  t.deepEqual(listOutcomes([append(10, 5)]), ['', '10+5']);
+  t.deepEqual(listCommitted({ ...write(10, 5), oldSize: 99 }), ['', '10+5']);
+  t.deepEqual(listCommitted(append(10, 5), append(15, 5)), ['', '10+5', '10+5 15+5', '10+5 20+0', '20+0']);
+});
+
+test('that size stays within an allocated block, and needs the metadata before it', (t) => {
+  t.deepEqual(listCommitted(append(4096, 5)), ['', '4096+5']);
+  t.deepEqual(listCommitted(append(4000, 200)), ['', '4000+200', '4000+96', '4096+0', '4096+104']);
+  t.deepEqual(listCommitted(RENAME, append(10, 5)), ['', '10+5', 'rename', 'rename 10+5', 'rename 15+0']);
+  t.true(listCommitted(append(10, 5), RENAME).includes('15+0'));
+});
+
+function measureShares(changes: readonly Change[], parts: number) {
+  const dice = new Dice(new RandomStreams(1, undefined).openStream('test'));
+  const counts = { nothing: 0, all: 0, prefix: 0, gaps: 0 };
+  for (let draw = 0; draw < 800; draw += 1) {
+    const kept = chooseSurvivors(changes, dice, { tearsWrites: false });
+    const shape = kept.every(({ change }, index) => change === changes[index]) ? 'prefix' : 'gaps';
+    counts[{ 0: 'nothing', [changes.length]: 'all' }[kept.length] ?? shape] += 1;
+  }
+  return Object.values(counts).map((count) => Math.round((parts * count) / 800));
+}
+
+test('of eight failures, five lose all writes, and one each keeps all, the first ones, or any', (t) => {
+  t.deepEqual(
+    measureShares(
+      Array.from({ length: 20 }, (_, block) => write(4096 * block, 5)),
+      8,
+    ),
+    [5, 1, 1, 1],
+  );
+});
+
+test('none, all and a part of many names survive equally often', (t) => {
+  t.deepEqual(
+    measureShares(
+      Array.from({ length: 20 }, () => ({ ...RENAME })),
+      3,
+    ),
+    [1, 1, 1, 0],
+  );
 });
