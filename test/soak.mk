@@ -29,6 +29,8 @@ soak-raft: $(soaking)
 	@$(call soak-tests,60m,corpus/raft/searches)
 soak-grade: $(soaking)
 	@$(bin)/ava --timeout=30m dist/test/runner/search/grade/known-bugs.soak.js
+soak-verdicts: $(soaking)
+	@node dist/test/mutants/tester/main.js $(EDITS)
 soak-raft-findings: $(soaking)
 	@$(bin)/ava --timeout=120m dist/test/corpus/raft/findings.soak.js
 soak-computing: $(soaking)

@@ -11,7 +11,10 @@ export interface Mutant {
 }
 
 /** The source of a mutant's file with the bug in it; undefined unless the text occurs exactly once. */
-export function applyMutant({ find, replace }: Mutant, source: string): string | undefined {
+export function applyMutant(
+  { find, replace }: Pick<Mutant, 'find' | 'replace'>,
+  source: string,
+): string | undefined {
   const [before, after, ...more] = source.split(find);
   return before === undefined || after === undefined || more.length > 0
     ? undefined
