@@ -207,8 +207,8 @@ test('a row keeps only the requests that its file lists before any fault', (t) =
 });
 
 test('rounds keep a stated loss of packets, and a quiet mixture has no busy machine', (t) => {
-  const getNetwork = (loss) => readCluster({ rest: `network: { loss: ${loss} }` }).build(1).network;
-  t.notDeepEqual(getNetwork(0.1), getNetwork(0));
+  const listPlanned = (loss) => readCluster({ rest: `network: { loss: ${loss} }` }).build(1).acts;
+  t.notDeepEqual(listPlanned(0.1), listPlanned(0));
   t.is(readCluster().build(1, { kinds: ['kill'], actions: [], isQuiet: true }).roundLimits.busy, undefined);
 });
 

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import test, { type ExecutionContext } from 'ava';
 import { must } from '../../../../src/base/lib/assert.ts';
 import { runInMacrotask } from '../../../../src/base/os/run-in-macrotask.ts';
-import { findFailures } from '../../../../src/runner/explain/identity/failures.ts';
+import { identifyRun } from '../../../../src/runner/explain/identity/failures.ts';
 import { chooseRowToExplain, recordRun } from '../../../../src/runner/explain/recording.ts';
 import { explainFailure } from '../../../../src/runner/explain/story.ts';
 import { DiskRecorder } from '../../../../src/runner/explain/trail/disk-recorder.ts';
@@ -178,16 +178,11 @@ test('the folder of a run has the log of each host, with its times, losses and r
 
 async function shrinkToTexts(t: ExecutionContext, text: string, files = {}) {
   const testcase = loadCluster(t, text, files);
-  const scenario = testcase.build(2);
   const texts: string[] = [];
   const shrunk = await runInMacrotask(() => {
     const options = { runs: 10, onText: (saved: string) => texts.push(saved) };
-    return shrinkFailure(
-      { ...testcase, scenario },
-      must(findFailures(scenario)[0], 'a failure'),
-      testcase.file,
-      options,
-    );
+    const { scenario, failures } = identifyRun(testcase.build(2));
+    return shrinkFailure({ ...testcase, scenario }, must(failures[0], 'a failure'), testcase.file, options);
   });
   t.is(texts.at(-1), shrunk.text);
   return { ...shrunk, texts };

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import test, { type ExecutionContext } from 'ava';
 import { must } from '../../../../src/base/lib/assert.ts';
 import { runInMacrotask } from '../../../../src/base/os/run-in-macrotask.ts';
-import { findFailures } from '../../../../src/runner/explain/identity/failures.ts';
+import { identifyRun } from '../../../../src/runner/explain/identity/failures.ts';
 import { formatShrinking } from '../../../../src/runner/report/terminal/finding.ts';
 import { shrink } from '../../../../src/runner/shrink/shrink.ts';
 import { runApplication } from '../../../cli/application.ts';
@@ -74,13 +74,11 @@ test('without rounds, a search near a finding tries its seed and its faults firs
 });
 
 function shrinkCluster(t: ExecutionContext, text: string, files: object, runs: number, onKept?) {
-  const scenario = loadCluster(t, `${text}\nbaseline: false`, files).build(1);
-  return runInMacrotask(() =>
-    must(
-      shrink(scenario, must(findFailures(scenario)[0], 'a failure').fingerprint, { runs, onKept }),
-      'a result',
-    ),
-  );
+  const { build } = loadCluster(t, `${text}\nbaseline: false`, files);
+  return runInMacrotask(() => {
+    const { scenario, failures } = identifyRun(build(1));
+    return must(shrink(scenario, must(failures[0], 'a failure').fingerprint, { runs, onKept }), 'a result');
+  });
 }
 
 test('a few runs remove the actions and operations that a failure does not need', async (t) => {
