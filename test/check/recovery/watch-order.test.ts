@@ -27,7 +27,11 @@ for (const [title, expected, text, options] of [
   ['one of unknown fate may', 'holds', `${ONE}, put k b 1 unknown, put k c, told 1 c, told 1 b`],
   ['a concurrent one may', 'holds', `${ONE}, put j b 1 open, put k c, reply j, told 1 c, told 1 b j`],
   ['a late change hides no disorder', UNORDERED, `put k z 1 unknown, put k y, ${ONE}, told 1 z, told 1 y`],
-  ['a value that was written twice fixes no order', 'holds', `${ONE}, put k b, told 1 b, put k a, told 1 a, put k c, told 1 c`],
+  [
+    'a value that was written twice fixes no order',
+    'holds',
+    `${ONE}, put k b, told 1 b, put k a, told 1 a, put k c, told 1 c`,
+  ],
   ['watchers must see one order', SPLIT, `${TWO}, told 2 c, told 2 b`],
   ['what one has seen, another must not skip', SKIPPED, `${TWO}, told 2 c`],
   ['an acknowledged write must not be skipped', SKIPPED, `${ONE}, put k b, put k c, told 1 c, put k d`],
