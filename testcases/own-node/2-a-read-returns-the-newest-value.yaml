@@ -1,6 +1,6 @@
 title: A read returns the newest value of its quorum
 why: >-
-  One replica is cut off during an update, and is back just in time for a read. The replies then differ, and neither
+  One replica is cut off during a write, and is back just in time for a read. The replies then differ, and neither
   the first nor the last of them need be the newest.
 profile: classic
 cluster: { nodes: 10 }
@@ -36,6 +36,16 @@ faults:
   - { at: 250, operation: { update: 42nd, value: new } }
   - { at: 255, operation: { read: 42nd } }
   - { at: 255, operation: { read: 42nd } }
-end: 600
+  # A replica that has missed a create finds no value, which does not mean that there is none.
+  - { at: 280, partition: { isolate: { replicas-of: fig, ranks: primary } }, until: 285 }
+  - { at: 280, operation: { create: fig, value: new } }
+  - { at: 285, operation: { read: fig } }
+  - { at: 300, partition: { isolate: { replicas-of: Gdansk, ranks: secondary } }, until: 305 }
+  - { at: 300, operation: { create: Gdansk, value: new } }
+  - { at: 305, operation: { read: Gdansk } }
+  - { at: 320, partition: { isolate: { replicas-of: h2o, ranks: tertiary } }, until: 325 }
+  - { at: 320, operation: { create: h2o, value: new } }
+  - { at: 325, operation: { read: h2o } }
+end: 650
 checkState: true
 expect: { quorum-reads: holds, all-answered: holds }

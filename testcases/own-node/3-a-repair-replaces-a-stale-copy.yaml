@@ -4,7 +4,7 @@ why: >-
   compare their versions.
 profile: classic
 cluster: { nodes: 10 }
-settings: { antiEntropyIntervalTicks: 10 }
+settings: { antiEntropyIntervalTicks: 10, knockEveryRounds: 4 }
 faults:
   - { at: 60, operation: { create: apple, value: old } }
   - { at: 60, operation: { create: Berlin, value: old } }
@@ -18,6 +18,9 @@ faults:
   - { at: 260, partition: { isolate: { replicas-of: cello, ranks: tertiary } }, until: 265 }
   - { at: 260, operation: { update: cello, value: new } }
   - { at: 280, crash: { replicas-of: cello, ranks: primary } }
-end: 600
+  # No crash follows this update, and the first repairs are lost, so they must be repeated.
+  - { at: 340, partition: { isolate: { replicas-of: apple, ranks: tertiary } }, until: 352 }
+  - { at: 340, operation: { update: apple, value: last } }
+end: 660
 checkState: true
 expect: { all-answered: holds }

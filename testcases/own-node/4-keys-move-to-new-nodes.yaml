@@ -4,6 +4,7 @@ why: >-
   drop it, since it will not get later updates.
 profile: classic
 cluster: { nodes: 10, starts: [0, 0, 0, 100, 100, 100, 100, 100, 100, 100] }
+settings: { knockEveryRounds: 4, antiEntropyIntervalTicks: 10 }
 faults:
   - { at: 50, operation: { create: apple, value: v0 } }
   - { at: 50, operation: { create: Berlin, value: v1 } }
@@ -11,6 +12,8 @@ faults:
   - { at: 50, operation: { create: D7, value: v3 } }
   - { at: 50, operation: { create: eagle, value: v4 } }
   - { at: 50, operation: { create: 42nd, value: v5 } }
+  # The old nodes hear of the new ones, but their first copies are lost.
+  - { at: 100, oneWay: { from: [n1, n2, n3], to: [n4, n5, n6, n7, n8, n9, n10] }, until: 130 }
   - { at: 250, operation: { read: apple, expect: v0 } }
   - { at: 250, operation: { read: Berlin, expect: v1 } }
   - { at: 250, operation: { read: cello, expect: v2 } }

@@ -97,10 +97,11 @@ export class Judge {
     const scenario = this.#scenario;
     const guessed = this.#hasGuess ? listGuessedReplies(this.#trace) : [];
     const open = guessed.filter(({ guess }) => guess?.result);
-    const rows =
+    const checked =
       open.length > 0
         ? judgeBothReadings(open, (reread) => this.#checkReading(reread))
         : this.#check(this.#clients);
+    const rows = [...checked, ...listUncheckedState(scenario, facts)];
     const crashes =
       judgesPanics(scenario) && isChecked(scenario, 'no-panic')
         ? (judgePanics(this.#trace, scenario).caveats ?? [])
@@ -196,6 +197,21 @@ export function judge(scenario: Scenario, events: Iterable<RareEvent>): JudgedRu
   const runJudge = new Judge(scenario);
   for (const event of events) runJudge.add(event);
   return runJudge.end();
+}
+
+/** A check of the state that could not run is no pass. Only the built-in ring may stay unsettled, as its settings allow. */
+function listUncheckedState({ protocol }: Scenario, facts: RunFacts | undefined): readonly JudgedRow[] {
+  if (facts?.unchecked === undefined || (facts.unchecked === 'unsettled' && protocol === undefined))
+    return [];
+  return [
+    {
+      checker: 'exact-replicas',
+      wanted: 'holds',
+      verdict: 'undecided',
+      met: false,
+      seen: 'the final copies could not be checked',
+    },
+  ];
 }
 
 /** These mean something even if the workload cannot read what it writes. */

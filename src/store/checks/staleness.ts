@@ -170,9 +170,10 @@ function mayBeMissing({ purgedTombstones }: StoreTrace, write: CompletedWrite, r
 
 export function createStaleWitness({ read, write, ageTicks }: StaleRead): TraceWitness {
   const readNote = read.decided.at(-1)?.note;
+  const isDelete = write.request.requested[0]?.event.operation.kind === 'delete';
   return {
     kind: 'a stale read',
-    why: `operation ${read.id} (read of ${readNote?.key}) answered '${readNote?.value}', which was outdated for ${formatCount(ageTicks, 'tick')} by operation ${write.request.id}`,
+    why: `operation ${read.id} (read of ${readNote?.key}) answered '${readNote?.value}', which was outdated for ${formatCount(ageTicks, 'tick')} by operation ${write.request.id}${isDelete ? ', a delete' : ''}`,
     events: [...write.request.replied, ...read.requested, ...read.decided, ...read.replied].map(
       ({ event }) => event,
     ),

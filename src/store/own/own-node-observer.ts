@@ -69,8 +69,9 @@ export class OwnNodeObserver extends StoreObserver<OwnNode, VisibleRecord> imple
     this.#hasServed = true;
     this.#getRequest(request).replicas.add(node.id);
     this.#record(node.id, { kind: 'operation-judged', success, ...this.#describe(request, value) });
-    const write = success ? this.#history.findWrite(request) : undefined;
+    const write = this.#history.findWrite(request);
     if (write === undefined) return;
+    if (!success) return this.#values.addRefusal(node, write, this.run.world.now);
     this.#writtenKeys.push(write.key);
     this.#values.addAcknowledgement(node, write, this.run.world.now);
   }

@@ -2,7 +2,7 @@
 
 import type { Key, NodeId } from '../../base/model/ids.ts';
 import { groupBy } from '../../check/collections.ts';
-import { type Scenario } from '../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { StoreView } from '../../sim/world/hosted-node.ts';
 import { Placement } from '../checks/placement.ts';
 import { drawPairs, PAIR_COUNT } from '../course/conf/build.ts';

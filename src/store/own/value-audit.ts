@@ -1,4 +1,5 @@
 import type { Key } from '../../base/model/ids.ts';
+import { addToList } from '../../check/collections.ts';
 import type { StoreView } from '../../sim/world/hosted-node.ts';
 import type { ClientWrite, WriteHistory } from '../checks/write-history.ts';
 import { formatNodes } from '../facts/ring-audit.ts';
@@ -17,10 +18,12 @@ interface Acknowledgement {
 export class ValueAudit {
   readonly #history: WriteHistory;
   readonly #acknowledgements: Acknowledgement[] = [];
+  readonly #replicasByWrite = new Map<ClientWrite, StoreView[]>();
   /** When a crash last took the only current copy of a key. */
   readonly #lossTicks = new Map<Key, number>();
   #checkedCount = 0;
   #unstored: StateViolation | undefined;
+  #revoked: StateViolation | undefined;
 
   constructor(history: WriteHistory) {
     this.#history = history;
@@ -28,6 +31,15 @@ export class ValueAudit {
 
   addAcknowledgement(replica: StoreView, write: ClientWrite, tick: number): void {
     this.#acknowledgements.push({ replica, write, tick });
+    addToList(this.#replicasByWrite, write, replica);
+  }
+
+  addRefusal(replica: StoreView, write: ClientWrite, tick: number): void {
+    if (this.#replicasByWrite.get(write)?.includes(replica))
+      this.#revoked ??= {
+        kind: 'a replica refuses a write that it has applied',
+        why: `node ${replica.id} applied ${formatWrite(write)}, and refused the same request at tick ${tick}; give a repeated request the same vote`,
+      };
   }
 
   /** Call this after each step, since a replica may log a write before it stores it. */
@@ -67,9 +79,13 @@ export class ValueAudit {
           why: `node ${holder.id} holds ${formatRecord(record)} for ${key}, ${this.#history.isWritten(key, record.value) ? 'although the client was told that this write had no effect' : 'which no client wrote'}`,
         })),
     );
-    if (denied === undefined) return [this.#unstored, ...invented];
+    if (denied === undefined) return [this.#unstored, this.#revoked, ...invented];
     const why = `node ${denied.replica.id} stored ${formatWrite(denied.write)}, but the client was told that it had no effect; unless all replicas refuse a write, reply unknown`;
-    return [this.#unstored, { kind: 'a stored write is answered as failed', why, key: denied.write.key }];
+    return [
+      this.#unstored,
+      this.#revoked,
+      { kind: 'a stored write is answered as failed', why, key: denied.write.key },
+    ];
   }
 
   /** Checks a key in a settled ring, in which all nodes name the same replicas. */

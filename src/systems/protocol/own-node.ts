@@ -158,7 +158,7 @@ export class OwnNode extends ProtocolNode implements OwnNodeView {
       this.#reject(
         'served gets a successful read of',
         value,
-        'served(request, true, value), or served(request, false) if the key has no value',
+        'served(request, true, value), or served(request, false) if the key is absent or deleted',
       );
     port.recordServed(this, request, success, success ? value : null);
   }

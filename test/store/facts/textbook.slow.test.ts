@@ -72,11 +72,20 @@ test('a quorum succeeds as often as two round trips survive, to within 5 points'
     }
 });
 
+interface ModelRequest {
+  key: number;
+  isRead: boolean;
+  begin: number;
+  end: number;
+  arrivals: number[];
+  quorum: { replica: number; arrival: number }[];
+}
+
 /** The clients of quorums.yaml on three replicas without any repair. Each request draws the delays of its six messages. */
 function model(readQuorum: number, writeQuorum: number) {
   const random = seedrandom('model');
   const below = (bound: number) => Math.floor(random() * bound);
-  const requests = [];
+  const requests: ModelRequest[] = [];
   for (let client = 0; client < 20; client += 1)
     for (let now = 0; now < 3000; ) {
       const [key, isRead, coordinator] = [below(20), below(2) === 0, below(5)];

@@ -94,6 +94,19 @@ const OTHER_BUGS: readonly (readonly [kind: string, name: string, Edit, loss?: s
   ['a replica lacks its copy', 'read.conf', NO_REPAIR],
   ['a crashed node stays a member', STALE, NO_REMOVAL],
   ['a running node is no member', 'create.conf', ['this.node.joined(member);', '']],
+  [
+    'a replica refuses a write that it has applied',
+    CONCURRENT,
+    [
+      'const vote = this.votes',
+      'if (this.votes.has(message.request)) this.node.served(message.request, false); const vote = this.votes',
+    ],
+  ],
+  [
+    'live nodes see different rings',
+    JOIN,
+    ['heartbeat <= known.heartbeat', '(!known.isAlive || heartbeat <= known.heartbeat)'],
+  ],
   ['a deleted key has a value', DELETED, ERASES],
   ['the replicas end with different values', CONCURRENT, [' || a[1] - b[1] || a[2] - b[2]', '']],
 ];
@@ -128,10 +141,15 @@ test('a node with only membership earns those points, and is told what a store n
 
 test('a key whose copies all crash is a fact, and a run that is too short says what it has not checked', (t) => {
   const file = join(temporaryFolder(t), 'a.yaml');
-  const faults = '[{ at: 20, operation: { create: k, value: a } }, { at: 30, crash: { replicas-of: k, ranks: [0, 1, 2] } }]';
-  for (const [end, unchecked] of [[330, undefined], [329, 'short']]) {
+  const faults =
+    '[{ at: 20, operation: { create: k, value: a } }, { at: 30, crash: { replicas-of: k, ranks: [0, 1, 2] } }]';
+  for (const [end, unchecked] of [
+    [330, undefined],
+    [329, 'short'],
+  ]) {
     writeFileSync(file, `{ title: a, profile: classic, checkState: true, faults: ${faults}, end: ${end} }`);
-    const { kinds, facts } = open(file, { protocol: REFERENCE })();
+    const { kinds, facts, verdict } = open(file, { protocol: REFERENCE })();
     t.deepEqual([kinds, facts?.figures.lostKeys, facts?.unchecked], [[], 1, unchecked]);
+    t.is(verdict, unchecked ? 'undecided' : 'holds');
   }
 });

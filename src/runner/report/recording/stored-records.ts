@@ -2,7 +2,7 @@ import { catchError } from '../../../base/lib/attempt.ts';
 import type { Key } from '../../../base/model/ids.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { formatVersion } from '../../../sim/trace/format/name.ts';
-import { type StoreView, type VisibleRecord } from '../../../sim/world/hosted-node.ts';
+import type { StoreView, VisibleRecord } from '../../../sim/world/hosted-node.ts';
 import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
 import { openSimulation } from '../../run/simulation.ts';
 import { createRecorder } from '../../run/trace.ts';
