@@ -70,6 +70,7 @@ for (const [title, expected, text, options] of [
   ['a host in the middle counts', SPLIT, 'pass, read k a, read k b 2, read k a 3'],
   ['a later pass may show the repair', 'holds', `${BOTH}, pass, read k a 123`],
   ['a host that stops serving repairs nothing', 'undecided', `${BOTH}, pass, read k a 12`],
+  ['neither does the first host', 'undecided', 'put k a, pass, read k -, read k a 23, pass, read k a 23'],
   ['such a host hides no other key', SPLIT, `${BOTH}, pass, read k a 12, read j x, read j y 2`],
   ['no final read is no pass', 'undecided', 'put k a, read k a, pass, read k a 123 refused'],
   ['a host that denies all keys leaves it open', 'undecided', `${BOTH}, put j x 3 refused`, DENYING],
