@@ -57,6 +57,7 @@ export class Recorder {
   /** If set, each removal of a member gets a `lostShare`. */
   lossMeter: LossMeter | undefined;
   readonly #format: TraceFormat;
+  readonly measureMessage: TraceFormat['measureMessage'];
   #lastSentMessage: AnyMessage | undefined;
   #lastSentHash = 0;
   #onRareEvent: ((event: RareEvent) => void) | undefined;
@@ -64,6 +65,7 @@ export class Recorder {
 
   constructor(format: TraceFormat, options: RecorderOptions = {}) {
     this.#format = format;
+    this.measureMessage = format.measureMessage;
     this.sockets = options.sockets;
     this.#onRareEvent = options.onRareEvent;
     const { onEvent } = options;

@@ -51,7 +51,12 @@ export class World<Node extends HostedNode> {
     this.random = new RandomStreams(seed, future, { isInSetUp });
     this.#latency = scenario.network.latency;
     this.#recorder = recorder;
-    this.network = new Network(this.random, isInSetUp ? SET_UP_LATENCY : this.#latency, hosts.length);
+    this.network = new Network(
+      this.random,
+      isInSetUp ? SET_UP_LATENCY : this.#latency,
+      hosts.length,
+      recorder.measureMessage,
+    );
     this.effects = new NodeEffects(this.#queue, this.network, recorder);
     const maxBackupAgeTicks = findMaxBackupAge(scenario.acts);
     this.hosts = hosts.map((plan) => createHost(this.random, plan, DISK_LATENCY[profile], maxBackupAgeTicks));

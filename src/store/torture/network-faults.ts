@@ -9,8 +9,6 @@ import { cutsLink } from '../../sim/scenario/faults/links/partition.ts';
 const RETRANSMISSION_MS = 200;
 /** An exponential latency is capped at this multiple of its mean. */
 const MAX_LATENCY_FACTOR = 8;
-/** The assumed packet size, for converting a scenario's packet rate to bandwidth. */
-const PACKET_BYTES = 1_400;
 
 // The indexes of a packet's random draws. Each fault decides on packet loss with a draw of its own, at index
 // `FIRST_LOSS_DRAW + faultNumber`.
@@ -76,8 +74,8 @@ export class NetworkFaults {
   bytesPerMs(from: number, to: number): number {
     let bandwidth = Number.POSITIVE_INFINITY;
     for (const { fault, effect } of this.#faults.values())
-      if (effect.packetsPerTick !== undefined && affects(fault, from, to))
-        bandwidth = Math.min(bandwidth, effect.packetsPerTick * PACKET_BYTES);
+      if (effect.bytesPerTick !== undefined && affects(fault, from, to))
+        bandwidth = Math.min(bandwidth, effect.bytesPerTick);
     return bandwidth;
   }
 }

@@ -5,7 +5,7 @@ import { SERVICE_KINDS } from '../swarm/service-faults.ts';
 import { findAtomicWorkload } from '../workload.ts';
 import { hasFinalReads } from './check-recovery.ts';
 import { checkServiceNames, checkWorkloadTarget } from './check-services.ts';
-import { findRefusal } from './fault-refusals.ts';
+import { findRefusal, NO_BYTE_LIMIT } from './fault-refusals.ts';
 import type { Path } from './positions.ts';
 import type { ScenarioFile } from './scenario-fields.ts';
 import { serviceWorkloadFields } from './service-fields.ts';
@@ -28,6 +28,8 @@ export function checkProtocol(file: ScenarioFile, reportError: ReportError): voi
     for (const field of ['clients', 'timeFrom', 'race', 'blocking'] as const)
       if (file[field] !== undefined)
         reportError([field], `${field} applies only to services`, 'a scenario with services');
+  if (services !== undefined && file.network.bandwidth?.bytesPerTick !== undefined)
+    reportError(['network', 'bandwidth', 'bytesPerTick'], NO_BYTE_LIMIT.problem, NO_BYTE_LIMIT.allowed);
   for (const field of ['addresses', 'reads', 'stalls'] as const)
     if (services === undefined && file.network[field] !== undefined)
       reportError(['network', field], `${field} applies only to services`, 'a scenario with services');

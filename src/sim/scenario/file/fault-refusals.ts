@@ -13,6 +13,11 @@ export interface Refusal {
   readonly allowed: string;
 }
 
+export const NO_BYTE_LIMIT: Refusal = {
+  problem: 'the packets of services are not measured in bytes',
+  allowed: 'packetsPerTick',
+};
+
 /** Entries of `faults` that change the ring of the built-in store. */
 const RING_FAULTS = ['leave', 'dismiss', 'change'];
 
@@ -36,6 +41,10 @@ export function findRefusal(file: ScenarioFile, entry: FaultEntry): Refusal | un
   )
     return findPointRefusal(file, entry);
   switch (entry.entryKind) {
+    case 'bandwidth':
+      return services && typeof entry.bandwidth === 'object' && entry.bandwidth.bytesPerTick
+        ? NO_BYTE_LIMIT
+        : undefined;
     case 'signal':
       return services
         ? undefined

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import type { LatencyShape } from '../faults/links/latency-shape.ts';
 import { boolean, integer, oneOf, share } from './scalars.ts';
 import { choice, objectOf, optional, required } from './schema-builders.ts';
-import { checkRange, withCheck } from './with-check.ts';
+import { checkRange, requireOne, withCheck } from './with-check.ts';
 
 const delay = integer(1, 1_000_000, 'ticks');
 const range = withCheck(
@@ -47,10 +47,17 @@ const reordering = objectOf({
   by: optional(delay, 'maximum additional delay', 10),
 });
 
-export const bandwidth = objectOf({
-  packetsPerTick: required(integer(1, 1_000_000), 'packets that a link carries per tick'),
-  queue: optional(integer(0, 1_000_000), 'queue length of a link; excess packets are dropped', 1000),
-});
+export const bandwidth = withCheck(
+  objectOf({
+    packetsPerTick: optional(integer(1, 1_000_000), 'packets that a link carries per tick'),
+    bytesPerTick: optional(
+      integer(1, 1_000_000),
+      'bytes that a link carries per tick, in place of packetsPerTick; not for services',
+    ),
+    queue: optional(integer(0, 1_000_000), 'queue length of a link; excess packets are dropped', 1000),
+  }),
+  (values, reportError) => requireOne(['packetsPerTick', 'bytesPerTick'], values, reportError),
+);
 
 /** The baseline network conditions. Loss, duplication, corruption, reordering and bandwidth end at `heal`. */
 export const networkField = objectOf({

@@ -21,6 +21,7 @@ interface LinkRule {
   /** The ID under which the fault was installed, or `PERMANENT`. */
   readonly faultId: number;
   readonly decide: PacketRule;
+  readonly needsBytes?: boolean;
 }
 
 /** The rules that `Network` applies to each packet, sorted by stage (see `RULE_STAGES`), then by installation order. */
@@ -75,7 +76,12 @@ export function createLinkRule(
     hasNode(senders, packet.from, hostCount) && hasNode(receivers, packet.to, hostCount)
       ? decide(packet)
       : 'pass';
-  return { stage, faultId, decide: decideOnLinks };
+  return {
+    stage,
+    faultId,
+    decide: decideOnLinks,
+    needsBytes: linkFault.kind === 'bandwidth' && linkFault.bytesPerTick !== undefined,
+  };
 }
 
 /** Creates the random sources for one rule. `streamName` is the path prefix of their streams. */

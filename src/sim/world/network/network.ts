@@ -1,4 +1,4 @@
-import { assert } from '../../../base/lib/assert.ts';
+import { assert, missing } from '../../../base/lib/assert.ts';
 import { mixHash } from '../../../base/lib/hash.ts';
 import type { Tick } from '../../../base/lib/numbers.ts';
 import { NEVER, type Ratio } from '../../../base/lib/ratio.ts';
@@ -35,6 +35,7 @@ export interface PacketSink {
 export class Network {
   readonly #random: RandomStreams;
   readonly #hostCount: number;
+  readonly #measure: (message: AnyMessage) => number;
   /** The random share of all packets that is lost, set by `setLoss`. */
   readonly #baseLoss: RandomShare;
   /** Gives each packet its base latency, which latency faults override. */
@@ -50,7 +51,13 @@ export class Network {
   /** Reused for every packet, so that the common case allocates nothing. */
   readonly #packet = createPacket(0, 0, 0 as Tick, 0);
 
-  constructor(random: RandomStreams, latency: LatencyShape, hostCount: number) {
+  constructor(
+    random: RandomStreams,
+    latency: LatencyShape,
+    hostCount: number,
+    measure: (message: AnyMessage) => number = () => missing('a measure of packets'),
+  ) {
+    this.#measure = measure;
     this.#random = random;
     this.#hostCount = hostCount;
     this.#packetCounter = new LinkCounter(hostCount);
@@ -170,6 +177,7 @@ export class Network {
     for (let ruleIndex = firstRule; ruleIndex < rules.length; ruleIndex += 1) {
       const rule = rules[ruleIndex];
       if (rule === undefined) break;
+      if (rule.needsBytes === true) packet.bytes = this.#measure(message);
       const verdict = rule.decide(packet);
       if (verdict === 'pass') continue;
       if (verdict === 'hold') {
@@ -195,7 +203,17 @@ function findConstantLatency(latency: LatencyShape): number | undefined {
 
 /** Creates an undamaged packet that leaves at once. Its latency is left for a rule to set. */
 export function createPacket(from: number, to: number, sentAt: Tick, indexInTick: number): Packet {
-  return { from, to, sentAt, indexInTick, corrupt: false, leavesAt: sentAt, extraDelay: 0, latency: 0 };
+  return {
+    from,
+    to,
+    sentAt,
+    indexInTick,
+    bytes: 0,
+    corrupt: false,
+    leavesAt: sentAt,
+    extraDelay: 0,
+    latency: 0,
+  };
 }
 
 /** Copies a packet so that it can outlive the reused `#packet` object. */

@@ -20,7 +20,7 @@ export interface TcpEffect {
   readonly latency?: LatencyShape;
   /** The fraction of packets that must be retransmitted. */
   readonly lost?: Ratio;
-  readonly packetsPerTick?: number;
+  readonly bytesPerTick?: number;
 }
 
 /** Defines how one kind of network fault behaves while it is installed, and how tools describe and shrink it. */

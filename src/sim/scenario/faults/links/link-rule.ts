@@ -43,6 +43,8 @@ export interface Packet {
   sentAt: Tick;
   /** The packet's index among those sent on this link in this tick. A duplicate gets a hashed index. */
   indexInTick: number;
+  /** The size by `TraceFormat.measureMessage`. It is set only for a rule that limits bytes. */
+  bytes: number;
   /** Whether the packet will fail the receiver's checksum. */
   corrupt: boolean;
   /** The tick at which the packet leaves the sender, after any hold or bandwidth queue. */
