@@ -15,6 +15,7 @@ import type { Message } from '../message.ts';
 import type { Settings } from '../settings.ts';
 import { isCell } from './cell-records.ts';
 import { toReadResult } from './client-reply.ts';
+import { getTransferTicks } from './client-request.ts';
 import { KeyQuorum } from './key-quorum.ts';
 import {
   computeFingerprint,
@@ -45,8 +46,8 @@ const NO_QUORUM = new KeyQuorum([]);
 /**
  * The state of one operation in `ConsensusRegister` (CASPaxos), across all of its ballots.
  *
- * The stages are querying (reads only) → preparing → accepting. A ballot that times out goes back to
- * preparing, and a rejected ballot does so after `backing-off`. An operation is `queued` while this node runs
+ * The stages are querying (reads only) → preparing → accepting. A stage that times out stays open, and a
+ * rejected ballot goes back to preparing after `backing-off`. An operation is `queued` while this node runs
  * another one on the same key.
  */
 export class ConsensusProposal {
@@ -71,7 +72,9 @@ export class ConsensusProposal {
   /** Whether its timer starts another query, and not a ballot. */
   isQueryDue = false;
   rejectedBallotCount = 0;
-  timedOutBallotCount = 0;
+  timeoutCount = 0;
+  /** When the request of the current stage was last sent to all replicas that it was meant for. */
+  askedAt = 0;
   /** The first ballot in which the client's write was sent. From then on, the write may have been applied. */
   firstSentBallot: Version | undefined;
   plan: ProposalPlan | undefined;
@@ -112,9 +115,9 @@ export class ConsensusProposal {
     for (const list of [this.replies, this.acceptedBy, this.refusedBy]) list.length = 0;
   }
 
-  /** Whether none of its ballots has failed. */
+  /** Whether none of its ballots has failed or been slow. */
   get isFirstBallot(): boolean {
-    return this.rejectedBallotCount + this.timedOutBallotCount === 0;
+    return this.rejectedBallotCount + this.timeoutCount === 0;
   }
 
   /**
@@ -128,10 +131,32 @@ export class ConsensusProposal {
       if (!spareReplicas.includes(replica)) effects.send(replica, message);
   }
 
-  /** After a refusal, since the other replicas that were asked are no majority. */
+  /** After a refusal or a timeout, since the other replicas that were asked are no majority. */
   askSpareReplicas(effects: Effects): void {
     for (const replica of this.#spareReplicas) effects.send(replica, must(this.#message, 'request'));
     this.#spareReplicas = NO_NODES;
+  }
+
+  /**
+   * After a timeout, asks the spare replicas. The silent ones are more often slow than cut off, so they get the request
+   * again only after `resendTicks`, plus the time that its values need.
+   */
+  askRemainingReplicas(now: Tick, resendTicks: number, effects: Effects): void {
+    const values = [writtenValue(this.operation), ...this.replies.map(({ record }) => record?.value)];
+    if (now - this.askedAt >= resendTicks + Math.max(...values.map(getTransferTicks))) {
+      this.askedAt = now;
+      this.#spareReplicas = this.keyQuorum.replicas.filter((replica) => this.awaitsReply(replica));
+      // A copy, because sending may stamp the epoch on a message that is on its way within a bundle.
+      this.#message = { ...must(this.#message, 'request') };
+    }
+    this.askSpareReplicas(effects);
+  }
+
+  /** Returns false for a replica that has replied in the current stage, and for any other node. */
+  awaitsReply(from: NodeId): boolean {
+    const { keyQuorum, replies, acceptedBy, refusedBy, stage } = this;
+    if (!keyQuorum.replicas.includes(from) || refusedBy.includes(from)) return false;
+    return stage === 'accepting' ? !acceptedBy.includes(from) : !replies.some((reply) => reply.from === from);
   }
 
   #createRequest(): Message {

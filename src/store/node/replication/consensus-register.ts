@@ -55,6 +55,8 @@ const NO_LINEAGE = { lineageLength: 0 };
 const PREPARED_TIMEOUTS = 3;
 /** Without `queryAsksAll`, a read takes a ballot after this many queries. */
 const MAX_QUERIES = 3;
+/** A silent replica gets a request again after this share of the operation timeout. */
+const RESEND_SHARE = 1 / 4;
 
 /**
  * The proposer side of CASPaxos, which runs consensus separately for each key. `RequestDispatcher` uses it
@@ -65,7 +67,7 @@ const MAX_QUERIES = 3;
  * 3. Accept: ask the replicas to store the result, with the ballot as its version.
  * 4. Once a majority has accepted, reply to the client.
  *
- * A ballot that times out or is rejected is retried with a higher ballot until the operation's deadline. A
+ * A slow ballot stays open (README.md says why that is safe), and a rejected one is retried until the deadline. A
  * read first tries a plain query, which is enough if a majority returns the same version.
  *
  * Invariant: any two majorities overlap, so each accepted value builds on every value decided before it.
@@ -138,7 +140,7 @@ export class ConsensusRegister {
   /** Handles a replica's reply to the initial query of a read. */
   onFetched(from: NodeId, message: Extract<Message, { kind: 'fetched' }>, now: Tick, effects: Effects): void {
     const proposal = this.#findByRequest(message.request);
-    if (proposal?.stage !== 'querying' || !this.#isExpectedReply(proposal, from)) return;
+    if (proposal?.stage !== 'querying' || !proposal.awaitsReply(from)) return;
     proposal.replies.push({ from, record: message.record });
     if (!proposal.hasMajority) return;
     const date = this.#options.clock.wall.read(now);
@@ -156,7 +158,7 @@ export class ConsensusRegister {
     effects: Effects,
   ): void {
     const proposal = this.#findByBallot(message.ballot, 'preparing');
-    if (proposal === undefined || !this.#isExpectedReply(proposal, from)) return;
+    if (proposal === undefined || !proposal.awaitsReply(from)) return;
     if (message.higher !== undefined) return this.#addRefusal(proposal, from, now, effects);
     proposal.replies.push({ from, record: message.record });
     if (proposal.hasMajority) this.#propose(proposal, now, effects);
@@ -170,7 +172,7 @@ export class ConsensusRegister {
     effects: Effects,
   ): void {
     const proposal = this.#findByBallot(message.ballot, 'accepting');
-    if (proposal === undefined || !this.#isExpectedReply(proposal, from)) return;
+    if (proposal === undefined || !proposal.awaitsReply(from)) return;
     if (message.higher !== undefined) return this.#addRefusal(proposal, from, now, effects);
     proposal.acceptedBy.push(from);
     if (message.nextBallot === undefined) proposal.nextBallot = undefined;
@@ -185,7 +187,7 @@ export class ConsensusRegister {
 
   /**
    * Called when a proposal's timer fires: its ballot timed out, its backoff ended, or it was queued for too
-   * long. Starts the next ballot, or fails the operation if its deadline has passed.
+   * long. Asks more replicas, starts the next ballot, or fails the operation if its deadline has passed.
    */
   onTimer(proposalId: number, now: Tick, effects: Effects): void {
     const proposal = this.#proposals.get(proposalId);
@@ -193,8 +195,19 @@ export class ConsensusRegister {
     if (now >= proposal.deadline)
       return this.#finish(proposal, { result: proposal.failureResult, version: undefined }, now, effects);
     if (proposal.isQueryDue) return this.#query(proposal, now, effects);
-    if (proposal.isInFlight) proposal.timedOutBallotCount += 1;
-    this.#prepare(proposal, now, effects);
+    if (proposal.isInFlight) proposal.timeoutCount += 1;
+    if (!this.#isOnlySlow(proposal)) return this.#prepare(proposal, now, effects);
+    proposal.askRemainingReplicas(now, RESEND_SHARE * this.#options.settings.operationTimeoutTicks, effects);
+    this.#setBallotTimer(proposal, now, effects);
+  }
+
+  /** After a refusal or a replica's restart, the replicas that are up may be no majority for this ballot. */
+  #isOnlySlow({ isInFlight, refusedBy, targets: { incarnations = [] } }: ConsensusProposal): boolean {
+    const { view } = this.#options;
+    const hasRestart = incarnations.some(
+      ({ node, incarnation }) => view.getLatestIncarnation(node) !== incarnation,
+    );
+    return isInFlight && refusedBy.length === 0 && !hasRestart;
   }
 
   #createProposal(
@@ -214,8 +227,9 @@ export class ConsensusRegister {
   #query(proposal: ConsensusProposal, now: Tick, effects: Effects): void {
     if (!this.#startAttempt(proposal, 'querying', now, effects)) return;
     const spares = proposal.queryCount++ === 0 ? this.#spareReplicas?.choose(proposal.keyQuorum) : undefined;
-    proposal.isQueryDue = spares !== undefined && spares.length > 0;
-    if (proposal.isQueryDue) this.#setTimer(proposal, this.#options.settings.nextReplicaTicks, now, effects);
+    proposal.isQueryDue = false;
+    if (spares !== undefined && spares.length > 0)
+      this.#setTimer(proposal, this.#options.settings.nextReplicaTicks, now, effects);
     proposal.sendRequest(effects, spares);
   }
 
@@ -255,7 +269,6 @@ export class ConsensusRegister {
       return false;
     proposal.begin('preparing', ballot, keyQuorum, targets);
     for (const from of promisedBy) proposal.replies.push({ from, record });
-    this.#setBallotTimer(proposal, now, effects);
     this.#propose(proposal, now, effects);
     return true;
   }
@@ -279,15 +292,15 @@ export class ConsensusRegister {
     }
     const targets = targetIncarnations(keyQuorum.replicas, view, settings);
     proposal.begin(stage, clock.next(now), keyQuorum, targets);
+    proposal.askedAt = now;
     this.#setBallotTimer(proposal, now, effects);
     return true;
   }
 
   #setBallotTimer(proposal: ConsensusProposal, now: Tick, effects: Effects): void {
     const { settings } = this.#options;
-    // Double the timeout after each timed-out ballot, so that even a slow majority finally replies in time.
-    const timeout =
-      settings.ballotPatienceTicks << Math.min(proposal.timedOutBallotCount, MAX_TIMEOUT_DOUBLINGS);
+    // Double the timeout each time, so that a slow replica gets few repeats.
+    const timeout = settings.ballotPatienceTicks << Math.min(proposal.timeoutCount, MAX_TIMEOUT_DOUBLINGS);
     const transferTicks = getTransferTicks(writtenValue(proposal.operation));
     this.#setTimer(proposal, ticks(timeout + transferTicks), now, effects);
   }
@@ -305,6 +318,8 @@ export class ConsensusRegister {
     if (isClientChange) proposal.firstSentBallot ??= ballot;
     proposal.stage = 'accepting';
     proposal.refusedBy.length = 0;
+    proposal.askedAt = now;
+    this.#setBallotTimer(proposal, now, effects);
     const verb = isClientChange ? operation.kind : 'read';
     const { incarnations } = targets;
     const accept: Message = { kind: 'accept', request, verb, record, replicas, incarnations };
@@ -375,13 +390,6 @@ export class ConsensusRegister {
     const copies = operation.kind === 'read' ? undefined : proposal.acceptedBy.length;
     const decided = { request, operation, replicas: keyQuorum.replicas, copies };
     replyToClient(decided, result, result.kind === 'ok' ? version : undefined, effects);
-  }
-
-  /** Returns false for a duplicate reply, or a reply from a node that was not asked. */
-  #isExpectedReply(proposal: ConsensusProposal, from: NodeId): boolean {
-    const { keyQuorum, replies, acceptedBy, refusedBy, stage } = proposal;
-    if (!keyQuorum.replicas.includes(from) || refusedBy.includes(from)) return false;
-    return stage === 'accepting' ? !acceptedBy.includes(from) : !replies.some((reply) => reply.from === from);
   }
 
   #findByRequest(request: RequestId): ConsensusProposal | undefined {
