@@ -20,8 +20,8 @@ export const WATCH_MUTANTS: readonly Mutant[] = [
   {
     name: 'watch-gives-up-on-keys',
     file: 'src/store/node/watch/watch.ts',
-    find: 'for (const key of this.#poll?.unconfirmedKeys ?? []) this.#unconfirmedKeys.add(key);',
-    replace: '',
+    find: 'if (!this.#changedKeys.has(key)) this.#unconfirmedKeys.add(key);',
+    replace: 'void key;',
     breaks: 'a watch never polls a key again on which no quorum agreed',
   },
 ];

@@ -47,6 +47,14 @@ export class SortedTexts<Text extends string> {
     this.#blocks.length = 0;
   }
 
+  /** Returns a sorted copy. It is many times faster than `flat` or an iterator. */
+  toArray(): readonly Text[] {
+    const texts = new Array<Text>(this.#blocks.reduce((count, block) => count + block.length, 0));
+    let index = 0;
+    for (const block of this.#blocks) for (const text of block) texts[index++] = text;
+    return texts;
+  }
+
   /** Yields the strings at or after `start`. The set must not be modified during the iteration. */
   *from(start: string): Iterable<Text> {
     const blockIndex = this.#findBlock(start);

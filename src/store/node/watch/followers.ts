@@ -1,7 +1,6 @@
 import type { NodeId } from '../../../base/model/ids.ts';
 import type { Tick } from '../../../base/model/time.ts';
 import { listVersions } from '../../../base/model/version.ts';
-import { isSelected } from '../../../base/model/watch-event.ts';
 import type { Effects } from '../effect.ts';
 import type { Message } from '../message.ts';
 import type { RecordStore } from '../replication/record-store.ts';
@@ -77,11 +76,7 @@ export class Followers {
   ): boolean {
     const { from, request } = poll;
     const { watch, after, selection, limit } = request;
-    const { keys, upTo } = this.#changeLog.changedSince(
-      poll.searchedUpTo,
-      (key) => isSelected(key, selection),
-      limit,
-    );
+    const { keys, upTo } = this.#changeLog.changedSince(poll.searchedUpTo, selection, limit);
     poll.searchedUpTo = upTo;
     if (keys.length === 0 && !replyIfEmpty) return false;
     const changed = listVersions(keys, (key) => this.#store.getDurable(key)?.version);
@@ -92,7 +87,10 @@ export class Followers {
   /** The first use builds the log, and subscribes it to the store's changes. */
   get #changeLog(): ChangeLog {
     if (this.#cachedChangeLog !== undefined) return this.#cachedChangeLog;
-    const changeLog = new ChangeLog(this.#store.keys());
+    const changeLog = new ChangeLog(
+      this.#store.log.state.getSortedKeys(),
+      (key) => this.#store.getDurable(key) !== undefined,
+    );
     this.#store.addListener(
       (key, _previousRecord, newRecord) => {
         if (newRecord === undefined) changeLog.remove(key);

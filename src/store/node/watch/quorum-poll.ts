@@ -1,12 +1,12 @@
 import type { Key, NodeId } from '../../../base/model/ids.ts';
 import type { StoredRecord } from '../../../base/model/record.ts';
-import { compareVersion } from '../../../base/model/version.ts';
+import { compareVersion, type Version } from '../../../base/model/version.ts';
 import type { KeyQuorum } from '../replication/key-quorum.ts';
 
 interface KeyPoll {
   readonly keyQuorum: KeyQuorum;
-  /** The record from each replica that has replied, or undefined if the replica has none. */
-  readonly replies: Map<NodeId, StoredRecord | undefined>;
+  /** The version from each replica that has replied, or undefined if the replica has none. No value is kept. */
+  readonly replies: Map<NodeId, Version | undefined>;
 }
 
 /** A key's record on which a quorum agrees. `record` is undefined if the quorum has none. */
@@ -29,25 +29,11 @@ export class QuorumPoll {
     );
   }
 
-  /** The keys that have no confirmed version yet. */
-  get unconfirmedKeys(): Iterable<Key> {
-    return this.#openPolls.keys();
-  }
-
   /** Returns whether all replies for the unconfirmed keys are in. Suspected replicas are not awaited. */
   hasAllReplies(isSuspected: (replica: NodeId) => boolean): boolean {
     for (const { keyQuorum, replies } of this.#openPolls.values())
       if (keyQuorum.replicas.some((replica) => !replies.has(replica) && !isSuspected(replica))) return false;
     return true;
-  }
-
-  /** Returns the keys to request from each replica. */
-  requests(): ReadonlyMap<NodeId, readonly Key[]> {
-    const requests = new Map<NodeId, Key[]>();
-    for (const [key, { keyQuorum }] of this.#openPolls)
-      for (const replica of keyQuorum.replicas)
-        requests.set(replica, [...(requests.get(replica) ?? []), key]);
-    return requests;
   }
 
   /**
@@ -67,9 +53,9 @@ export class QuorumPoll {
     for (const { key, record } of reportedRecords) {
       const poll = this.#openPolls.get(key);
       if (poll === undefined) continue;
-      poll.replies.set(from, record);
+      poll.replies.set(from, record?.version);
       const agreeingReplicas = [...poll.replies]
-        .filter(([, otherRecord]) => haveSameVersion(otherRecord, record))
+        .filter(([, version]) => isSameVersion(version, record?.version))
         .map(([node]) => node);
       if (!poll.keyQuorum.isReachedBy(agreeingReplicas)) continue;
       this.#openPolls.delete(key);
@@ -79,6 +65,6 @@ export class QuorumPoll {
   }
 }
 
-function haveSameVersion(a: StoredRecord | undefined, b: StoredRecord | undefined): boolean {
-  return a === undefined || b === undefined ? a === b : compareVersion(a.version, b.version) === 0;
+function isSameVersion(a: Version | undefined, b: Version | undefined): boolean {
+  return a === undefined || b === undefined ? a === b : compareVersion(a, b) === 0;
 }

@@ -4,17 +4,20 @@ import { compareVersion, type Version } from '../../../base/model/version.ts';
 import type { ChangeCursor, WatchPosition } from '../../../base/model/watch-event.ts';
 import type { Effects } from '../effect.ts';
 import type { Message } from '../message.ts';
-import { buildQuorum } from '../replication/key-quorum.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import { createTimerId } from '../timer.ts';
-import { type ConfirmedRecord, QuorumPoll } from './quorum-poll.ts';
+import { OpenPolls } from './open-polls.ts';
+import { countFitting, FULL_REPLY_CHARACTERS, type Peeked, type PeekWindows } from './peek-windows.ts';
+import type { ConfirmedRecord } from './quorum-poll.ts';
 import { Checkpoint, ReportedVersions } from './watch-progress.ts';
 
 /** The maximum number of keys per `follow` reply, and the backlog at which the watch stops asking. */
 const MAX_CHANGED_KEYS = 64;
 /** The maximum number of keys per quorum poll. */
 const MAX_POLLED_KEYS = 16;
+/** Limit on the values that the client has not read yet. A larger value is delivered alone. */
+const MAX_UNREAD_CHARACTERS = 2 * FULL_REPLY_CHARACTERS;
 /**
  * How often an idle watch delivers its position. An old position becomes unusable once the members have
  * purged their tombstones, after `hintLifeTicks`.
@@ -46,14 +49,16 @@ export class Watch {
   /** The members to send `follow` to as soon as the backlog has room. */
   readonly #membersToFollow = new Set<NodeId>();
   /** The changed keys that are waiting to be polled. */
-  readonly #changedKeys = new Set<Key>();
+  #changedKeys = new Set<Key>();
   /** The keys whose last poll found no quorum. They are polled again in the next interval. */
   readonly #unconfirmedKeys = new Set<Key>();
   /** For each key, the oldest version that a member has announced since the key was last confirmed. */
   readonly #oldestChangeByKey = new Map<Key, Version>();
-  #poll: QuorumPoll | undefined;
-  /** Identifies the latest poll in messages, so that replies to an earlier one can be dropped. */
-  #pollNumber = 0;
+  readonly #polls: OpenPolls;
+  /** The length of the largest value of late, which limits the keys of the next poll. */
+  #expectedLength = 0;
+  /** The lengths of the delivered values whose credit has not come back, oldest first. */
+  readonly #unreadLengths: number[] = [];
   /** The number of events that the client is still ready to receive. */
   #credit: number;
   /** The members whose change logs have been read to their end once. Undefined after the start of the watch. */
@@ -64,7 +69,12 @@ export class Watch {
   #needsCheckpoint = false;
   #ticksSinceCheckpoint = 0;
 
-  constructor(options: WatchOptions, parts: { readonly settings: Settings; readonly view: RingView }) {
+  constructor(
+    options: WatchOptions,
+    parts: { readonly settings: Settings; readonly view: RingView },
+    windows: PeekWindows,
+  ) {
+    this.#polls = new OpenPolls(options.watch, parts.view, windows);
     this.#options = options;
     this.#settings = parts.settings;
     this.#view = parts.view;
@@ -75,23 +85,30 @@ export class Watch {
 
   /**
    * Called at the start, once in each interval, and when the ring has changed. Asks all members for changes
-   * and repeats unanswered requests, so anything that was lost is recovered within an interval.
+   * again, in case a request was lost. Polls stay open.
    */
   refresh(effects: Effects): void {
     effects.setTimer(createTimerId('operation', this.#options.watch), this.#settings.watchIntervalTicks);
     // A ring change counts as a whole interval too, which only brings the next checkpoint forward.
     this.#ticksSinceCheckpoint += this.#settings.watchIntervalTicks;
     if (this.#ticksSinceCheckpoint >= CHECKPOINT_INTERVAL_TICKS) this.#needsCheckpoint = true;
-    this.#endPoll();
+    this.#polls.markOverdue();
+    this.#closeUndecided();
     for (const key of this.#unconfirmedKeys) this.#changedKeys.add(key);
     this.#unconfirmedKeys.clear();
     for (const member of this.#view.members) this.#membersToFollow.add(member as NodeId);
     this.#advance(effects);
   }
 
+  /** Called when the watch ends, and when the ring has changed: replies from two rings must not be combined. */
+  closePolls(): void {
+    for (const key of this.#polls.closeAll()) this.#unconfirmedKeys.add(key);
+  }
+
   /** Allows `more` additional events to be delivered. */
   addCredit(more: number, effects: Effects): void {
     this.#credit += more;
+    this.#unreadLengths.splice(0, more);
     this.#advance(effects);
   }
 
@@ -122,21 +139,39 @@ export class Watch {
     this.#advance(effects);
   }
 
-  /** Handles a replica's reply to the current poll. */
-  onPeeked(from: NodeId, message: Extract<Message, { kind: 'peeked' }>, effects: Effects): void {
-    if (this.#poll === undefined || message.poll !== this.#pollNumber) return;
-    for (const confirmedRecord of this.#poll.addReply(from, message.records, message.absentKeys))
-      this.#deliverRecord(confirmedRecord, effects);
-    if (!this.#poll.hasAllReplies((replica) => this.#view.isSuspected(replica))) return;
-    this.#endPoll();
+  /** Handles a replica's reply to a poll, however late. */
+  onPeeked(from: NodeId, reply: Peeked, effects: Effects): void {
+    if (reply.records.length > 0) this.#expectedLength >>= 1;
+    for (const { value } of reply.records)
+      this.#expectedLength = Math.max(this.#expectedLength, value?.length ?? 0);
+    const { confirmed, cutKeys } = this.#polls.addReply(from, reply);
+    const deferredKeys: Key[] = [];
+    for (const one of confirmed) {
+      if (this.#hasRoomFor(one.record?.value?.length ?? 0)) this.#deliverRecord(one, reply.poll, effects);
+      else deferredKeys.push(one.key);
+    }
+    deferredKeys.push(...cutKeys);
+    // They go first, so that keys which always change cannot starve them.
+    if (deferredKeys.length > 0) this.#changedKeys = new Set([...deferredKeys, ...this.#changedKeys]);
+    this.#closeUndecided();
     this.#advance(effects);
+  }
+
+  #hasRoomFor(characters: number): boolean {
+    const unread = this.#unreadLengths.reduce((sum, length) => sum + length, 0);
+    return this.#credit > 0 && (unread === 0 || unread + characters <= MAX_UNREAD_CHARACTERS);
   }
 
   /** Sends `follow` requests while the backlog has room. */
   #sendFollowRequests(effects: Effects): void {
     const { watch, selection } = this.#options;
+    const overlap = [...this.#polls.polled.keys()].filter((key) => this.#changedKeys.has(key)).length;
     for (const member of this.#membersToFollow) {
-      if (this.#changedKeys.size + this.#unconfirmedKeys.size >= MAX_CHANGED_KEYS) return;
+      if (
+        this.#changedKeys.size + this.#unconfirmedKeys.size + this.#polls.polled.size - overlap >=
+        MAX_CHANGED_KEYS
+      )
+        return;
       this.#membersToFollow.delete(member);
       const { incarnation, upTo } = this.#getCursor(member);
       // A limit of 0 asks only where the member's change log ends.
@@ -157,13 +192,13 @@ export class Watch {
     return this.#cursors.get(member) ?? NO_CHANGES_YET;
   }
 
-  #endPoll(): void {
-    for (const key of this.#poll?.unconfirmedKeys ?? []) this.#unconfirmedKeys.add(key);
-    this.#poll = undefined;
+  #closeUndecided(): void {
+    for (const key of this.#polls.closeUndecided(this.#changedKeys))
+      if (!this.#changedKeys.has(key)) this.#unconfirmedKeys.add(key);
   }
 
   /** Delivers a confirmed record, unless the client does not need it. */
-  #deliverRecord({ key, record }: ConfirmedRecord, effects: Effects): void {
+  #deliverRecord({ key, record }: ConfirmedRecord, poll: number, effects: Effects): void {
     const version = record?.version;
     const shouldDeliver = this.#shouldDeliver(key, version);
     this.#unconfirmedKeys.delete(key);
@@ -171,12 +206,13 @@ export class Watch {
     const isOpen = this.#changedKeys.has(key);
     if (!isOpen) this.#oldestChangeByKey.delete(key);
     // A poll that began after the checkpoint covers it, so a key that always changes does not hold it back.
-    if (!isOpen || this.#pollNumber > this.#lastPollBeforeCheckpoint) this.#checkpoint?.markReported(key);
+    if (!isOpen || poll > this.#lastPollBeforeCheckpoint) this.#checkpoint?.markReported(key);
     if (!shouldDeliver) return;
     if (version === undefined) this.#reportedVersions.delete(key);
     else this.#reportedVersions.add(key, version, record?.value === null);
     this.#credit -= 1;
     const value = record?.value ?? null;
+    this.#unreadLengths.push(value?.length ?? 0);
     effects.deliver(this.#options.watch, { kind: 'changed', key, value, version });
   }
 
@@ -224,16 +260,14 @@ export class Watch {
     return true;
   }
 
-  /** Starts a poll unless one is running. It covers at most as many keys as the client has credit for. */
+  /** Starts a poll unless one is running. It covers at most as many keys as the client probably has room for. */
   #beginPoll(effects: Effects): void {
-    if (this.#poll !== undefined || this.#changedKeys.size === 0 || this.#credit === 0) return;
-    const keys = [...this.#changedKeys].slice(0, Math.min(this.#credit, MAX_POLLED_KEYS));
+    if (this.#changedKeys.size === 0 || this.#polls.isBusy) return;
+    const count = Math.min(this.#credit, MAX_POLLED_KEYS, countFitting(this.#expectedLength));
+    const keys = [...this.#changedKeys].filter((key) => !this.#polls.polled.has(key)).slice(0, count);
+    if (keys.length === 0 || !this.#hasRoomFor(keys.length * this.#expectedLength)) return;
     for (const key of keys) this.#changedKeys.delete(key);
-    this.#pollNumber += 1;
-    this.#poll = new QuorumPoll(keys, (key) => buildQuorum(this.#view, key, 'quorum'));
-    const { watch } = this.#options;
-    for (const [replica, requestedKeys] of this.#poll.requests())
-      effects.send(replica, { kind: 'peek', watch, poll: this.#pollNumber, keys: requestedKeys });
+    this.#polls.begin(keys, effects);
   }
 
   /** Delivers the current checkpoint if it has been reached, and starts a new one if due. */
@@ -246,12 +280,8 @@ export class Watch {
     if (this.#checkpoint !== undefined || !this.#needsCheckpoint) return;
     this.#needsCheckpoint = false;
     this.#ticksSinceCheckpoint = 0;
-    this.#lastPollBeforeCheckpoint = this.#pollNumber;
-    const unreportedKeys = [
-      ...this.#changedKeys,
-      ...this.#unconfirmedKeys,
-      ...(this.#poll?.unconfirmedKeys ?? []),
-    ];
+    this.#lastPollBeforeCheckpoint = this.#polls.lastPoll;
+    const unreportedKeys = [...this.#changedKeys, ...this.#unconfirmedKeys, ...this.#polls.polled.keys()];
     this.#checkpoint = new Checkpoint(this.#position, unreportedKeys);
     // A checkpoint with nothing left to report is reached at once.
     if (unreportedKeys.length === 0) this.#deliverPosition(effects);

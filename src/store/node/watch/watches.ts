@@ -10,6 +10,7 @@ import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import { createTimerId } from '../timer.ts';
 import { Followers } from './followers.ts';
+import { FULL_REPLY_CHARACTERS, PeekWindows } from './peek-windows.ts';
 import { Watch } from './watch.ts';
 
 type WatchInput = Extract<Input, { readonly kind: 'watched' | 'watch-wanted' | 'unwatched' }>;
@@ -31,6 +32,7 @@ export class Watches {
   readonly #parts: WatchesParts;
   readonly #watches = new Map<RequestId, Watch>();
   readonly #followers: Followers;
+  readonly #windows = new PeekWindows();
 
   constructor(parts: WatchesParts) {
     this.#parts = parts;
@@ -41,18 +43,22 @@ export class Watches {
     const { watch: watchId } = input;
     switch (input.kind) {
       case 'watched': {
-        const watch = new Watch(input, this.#parts);
+        const watch = new Watch(input, this.#parts, this.#windows);
         this.#watches.set(watchId, watch);
         return watch.refresh(effects);
       }
       case 'watch-wanted': // The client is ready for `more` events.
         return this.#watches.get(watchId)?.addCredit(input.more, effects);
       case 'unwatched': // Also stops the timer that `Watch.refresh` has set.
+        this.#watches.get(watchId)?.closePolls();
         if (this.#watches.delete(watchId)) effects.cancelTimer(createTimerId('operation', watchId));
     }
   }
 
   onTimer(watchId: RequestId, effects: Effects): void {
+    // The timer of the oldest watch serves the windows, which all watches share.
+    const [oldestId] = this.#watches.keys();
+    if (watchId === oldestId) this.#windows.probe((replica) => this.#parts.view.isMember(replica), effects);
     this.#watches.get(watchId)?.refresh(effects);
   }
 
@@ -62,7 +68,11 @@ export class Watches {
 
   /** Refreshes all watches, because their keys may have new replicas. */
   onRingChanged(effects: Effects): void {
-    for (const watch of this.#watches.values()) watch.refresh(effects);
+    this.#windows.clear();
+    for (const watch of this.#watches.values()) {
+      watch.closePolls();
+      watch.refresh(effects);
+    }
   }
 
   /** Called after a disk sync, to notify the watches that are waiting for changes on this node. */
@@ -86,11 +96,12 @@ export class Watches {
       case 'peek':
         return this.#handlePeek(from, message, canAnswerFor, now, effects);
       case 'peeked':
-        return this.#watches.get(message.watch)?.onPeeked(from, message, effects);
+        this.#watches.get(message.watch)?.onPeeked(from, message, effects);
+        return this.#windows.onPeeked(from, message, effects);
     }
   }
 
-  /** Replies with the durable records of the requested keys, and with tombstones for expired values. */
+  /** Replies with the durable records of as many keys as fit, and with tombstones for expired values. */
   #handlePeek(
     from: NodeId,
     { watch, poll, keys }: Extract<Message, { kind: 'peek' }>,
@@ -100,10 +111,13 @@ export class Watches {
   ): void {
     const records: StoredRecord[] = [];
     const absentKeys: Key[] = [];
+    let characters = 0;
     for (const key of keys.filter(canAnswerFor)) {
       const record = recordAt(this.#parts.store.getDurable(key), this.#parts.wallClock.read(now));
       if (record === undefined) absentKeys.push(key);
       else records.push(record);
+      characters += record?.value?.length ?? 0;
+      if (characters >= FULL_REPLY_CHARACTERS) break;
     }
     effects.send(from, { kind: 'peeked', watch, poll, records, absentKeys });
   }

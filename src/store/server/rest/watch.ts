@@ -34,7 +34,8 @@ export function handleWatch(
   const watchRequest = { selection, ...parseWatchStart(start, ring, Date.now()) };
   if (!startEventStream(response)) return;
   const watcher = watchers.open(watchRequest, {
-    send: (events) => response.write(events.map((event) => formatCached(event, ring.clusterId)).join('')),
+    send: (events) =>
+      response.write(Buffer.concat(events.map((event) => formatCached(event, ring.clusterId)))),
     end: () => response.end(),
   });
   response.once('close', () => watcher.close());
@@ -50,13 +51,13 @@ function parseSelection({ keys, prefix }: QueryParameters): Selection {
   return { prefix: key, isSingleKey: true };
 }
 
-/** Cache of formatted events, because many clients may receive the same event. */
-const formattedEvents = new WeakMap<WatchEvent, string>();
+/** Cache of formatted events, because many clients may receive the same event. Buffers take no heap. */
+const formattedEvents = new WeakMap<WatchEvent, Buffer>();
 
-function formatCached(event: WatchEvent, clusterId: string): string {
+function formatCached(event: WatchEvent, clusterId: string): Buffer {
   let text = formattedEvents.get(event);
   if (text === undefined) {
-    text = formatEvent(event, clusterId);
+    text = Buffer.from(formatEvent(event, clusterId));
     formattedEvents.set(event, text);
   }
   return text;

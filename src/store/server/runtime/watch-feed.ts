@@ -10,6 +10,8 @@ import type { Runtime } from './runtime.ts';
  * credit: how many changes the node may deliver before the feed asks for more.
  */
 const MAX_UNREAD_EVENTS = 16;
+/** The same limit for their values. */
+const MAX_UNREAD_CHARACTERS = 2 * 1024 * 1024;
 /** Subscribers served per turn of the event loop, so that a large fan-out does not delay other requests. */
 const SUBSCRIBERS_PER_TURN = 32;
 /** How long a `reached` event (a checkpoint with a position) waits to be sent with the next change. */
@@ -54,7 +56,7 @@ export class WatchFeed {
   /** How many events the feed has received in total, including those no longer buffered. */
   #eventCount = 0;
   /** Changes received since the node was last granted credit. */
-  #usedCredit = 0;
+  #usedCredit: number;
   /**
    * Versions already sent. A subscriber merged in from another feed may have seen newer versions than the
    * next replies contain.
@@ -68,11 +70,17 @@ export class WatchFeed {
   #positionTimer: NodeJS.Timeout | undefined;
 
   /** @param settledFeeds shared by all feeds, and keyed by selection and position */
-  constructor(runtime: WatchingRuntime, request: WatchRequest, settledFeeds: Map<string, WatchFeed>) {
+  constructor(
+    runtime: WatchingRuntime,
+    request: WatchRequest,
+    settledFeeds: Map<string, WatchFeed>,
+    credit = MAX_UNREAD_EVENTS,
+  ) {
+    this.#usedCredit = MAX_UNREAD_EVENTS - credit;
     this.#runtime = runtime;
     this.#request = request;
     this.#settledFeeds = settledFeeds;
-    this.#watchId = runtime.watch({ ...request, credit: MAX_UNREAD_EVENTS }, (event) => this.#receive(event));
+    this.#watchId = runtime.watch({ ...request, credit }, (event) => this.#receive(event));
   }
 
   /** Adds a subscriber, which receives the buffered events and all later ones. */
@@ -155,7 +163,12 @@ export class WatchFeed {
     if (this.#subscribers.size === 0) return;
     const unblocked = [...this.#subscribers].filter(({ isBlocked }) => !isBlocked);
     const hasUnblocked = unblocked.length > 0;
-    if (hasUnblocked && this.#events.length > MAX_UNREAD_EVENTS) this.#splitOffBlocked();
+    const characters = this.#events.reduce(
+      (sum, event) => sum + (event.kind === 'changed' ? (event.value?.length ?? 0) : 0),
+      0,
+    );
+    if (hasUnblocked && (this.#events.length > MAX_UNREAD_EVENTS || characters > MAX_UNREAD_CHARACTERS))
+      this.#splitOffBlocked();
     this.#dropSentEvents();
     // If all subscribers are blocked, credit is withheld, which stops the node from sending more.
     if (hasUnblocked) this.#returnCredit();
@@ -185,7 +198,12 @@ export class WatchFeed {
       const { selection } = this.#request;
       const after = must(subscriber.position, 'position of a client that shares a feed');
       this.#subscribers.delete(subscriber);
-      new WatchFeed(this.#runtime, { selection, after }, this.#settledFeeds).add(subscriber);
+      new WatchFeed(
+        this.#runtime,
+        { selection, after },
+        this.#settledFeeds,
+        /* credit until it reads again */ 0,
+      ).add(subscriber);
     }
   }
 

@@ -1,13 +1,34 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { key } from '../../../../src/base/model/ids.ts';
+import { SortedTexts } from '../../../../src/base/lib/sorted-texts.ts';
+import { type Key, key } from '../../../../src/base/model/ids.ts';
 import { ChangeLog } from '../../../../src/store/node/watch/change-log.ts';
 
-const all = () => true;
+/** The log of a replica that has these keys. */
+class IndexedLog extends ChangeLog {
+  readonly #index: SortedTexts<Key>;
+
+  constructor(keys: readonly Key[], index = new SortedTexts(keys)) {
+    super(index, (wanted) => index.from(wanted)[Symbol.iterator]().next().value === wanted);
+    this.#index = index;
+  }
+
+  override add(changed: Key): void {
+    this.#index.add(changed);
+    super.add(changed);
+  }
+
+  override remove(dropped: Key): void {
+    this.#index.delete(dropped);
+    super.remove(dropped);
+  }
+}
+
+const all = { prefix: '' };
 const [a, b, c] = [key('a'), key('b'), key('c')];
 
 test('a key is listed only at its latest change, and a dropped key not at all', (t) => {
-  const log = new ChangeLog([a, b]);
+  const log = new IndexedLog([a, b]);
   log.add(c);
   log.add(a);
   t.deepEqual(log.changedSince(0, all, 9), { keys: [b, c, a], upTo: 4 });
@@ -16,19 +37,16 @@ test('a key is listed only at its latest change, and a dropped key not at all', 
 });
 
 test('a page ends at its last key, and the next page continues after it', (t) => {
-  const log = new ChangeLog([a, b, c]);
+  const log = new IndexedLog([a, b, c]);
   t.deepEqual(log.changedSince(0, all, 2), { keys: [a, b], upTo: 2 });
   t.deepEqual(log.changedSince(2, all, 2), { keys: [c], upTo: 3 });
-  t.deepEqual(
-    log.changedSince(0, (one) => one === c, 2),
-    { keys: [c], upTo: 3 },
-  );
+  t.deepEqual(log.changedSince(0, { prefix: c }, 2), { keys: [c], upTo: 3 });
 });
 
 test('a reader that takes page by page while keys change sees the latest change of each', (t) => {
   fc.assert(
     fc.property(fc.array(fc.nat(9), { maxLength: 400 }), fc.integer({ min: 1, max: 5 }), (changes, limit) => {
-      const log = new ChangeLog([]);
+      const log = new IndexedLog([]);
       const read = new Map<string, number>();
       const latest = new Map<string, number>();
       let upTo = 0;
@@ -47,4 +65,50 @@ test('a reader that takes page by page while keys change sees the latest change 
     }),
     { seed: 1, numRuns: 50 },
   );
+});
+
+test('a page is what a search of all changes would give', (t) => {
+  const anyKey = fc.nat(299).map((number) => key(`${number}`));
+  const steps = fc.array(fc.tuple(anyKey, fc.nat(5)), { minLength: 200, maxLength: 400 });
+  const prefixes = fc.constantFrom('', '1', '12', '7', '299', 'x');
+  fc.assert(
+    fc.property(
+      fc.uniqueArray(anyKey, { minLength: 50 }),
+      steps,
+      prefixes,
+      fc.nat(200),
+      (first, changes, prefix, after) => {
+        const log = new IndexedLog(first);
+        const numbers = new Map(first.toSorted().map((one, index) => [one, index + 1]));
+        for (const [one, dice] of changes) {
+          numbers.delete(one);
+          log[dice === 0 ? 'remove' : 'add'](one);
+          if (dice > 0) numbers.set(one, log.lastNumber);
+        }
+        const page = [...numbers]
+          .filter(([one, number]) => number > after && one.startsWith(prefix))
+          .slice(0, 5);
+        t.deepEqual(log.changedSince(after, { prefix }, 5), {
+          keys: page.map(([one]) => one),
+          upTo: page[4]?.[1] ?? log.lastNumber,
+        });
+      },
+    ),
+    { seed: 1, numRuns: 100 },
+  );
+});
+
+test('the search for one key compares few of the other keys, old or changed', (t) => {
+  const keys = Array.from({ length: 4_000 }, (_, index) => key(`k${index}`));
+  const log = new IndexedLog(keys);
+  for (const changed of keys.slice(2_000)) log.add(changed);
+  let comparisons = 0;
+  const selection = {
+    get prefix() {
+      comparisons += 1;
+      return 'k3999';
+    },
+  };
+  t.deepEqual(log.changedSince(0, selection, 64).keys, ['k3999']);
+  t.true(comparisons < 30, `${comparisons}`);
 });

@@ -293,3 +293,58 @@ test('a key that changes during every poll does not hold back the position', (t)
   });
   t.deepEqual(positions, [0, 1]);
 });
+
+const TIMER = createTimerId('operation', WATCH);
+const LARGE = 'x'.repeat(600_000);
+const peekedKeys = (effects: readonly Effect[]): readonly string[] =>
+  sends(effects).flatMap(({ message }) => (message.kind === 'peek' ? message.keys : []));
+const EMPTY_REPLY = { kind: 'peeked', watch: WATCH, poll: 1, records: [], absentKeys: [] } as const;
+
+test('a slow poll stays open, and no value is requested twice', (t) => {
+  const { node, of } = watching();
+  node.receive(2, named(of, 5));
+  node.receive(2, holding(1, of, 5));
+  for (let interval = 0; interval < 5; interval += 1) t.deepEqual(peekedKeys(node.elapse(TIMER)), []);
+  t.is(told(node.receive(3, holding(1, of, 5))).length, 1);
+});
+
+test('a key is polled again once a probe has shown that a reply is lost, and the old poll then counts no more', (t) => {
+  const { node, of } = watching();
+  node.receive(2, named(of, 5));
+  node.receive(2, holding(1, of, 5));
+  t.deepEqual(asked(node.elapse(TIMER), 'peek'), [3, 4]);
+  node.receive(3, EMPTY_REPLY);
+  t.deepEqual(peekedKeys(node.elapse(TIMER)), [of, of, of]);
+  node.receive(2, holding(2, of, 5));
+  t.deepEqual(told(node.receive(4, holding(1, of, 5))), []);
+  t.is(told(node.receive(3, holding(2, of, 5))).length, 1);
+});
+
+test('a key whose replicas are silent holds up other keys for one interval only', (t) => {
+  const { node, of } = watching();
+  node.receive(2, named(of, 5));
+  t.deepEqual(peekedKeys(node.receive(2, named(key('kk'), 6, 1))), []);
+  t.true(peekedKeys(node.elapse(TIMER)).includes('kk'));
+});
+
+test('after a large value, the next poll waits for the client', (t) => {
+  const { node, of } = watching();
+  node.receive(2, named(of, 5));
+  for (const from of [2, 3]) node.receive(from, { ...EMPTY_REPLY, records: [recordAt(5, LARGE, of)] });
+  t.deepEqual(peekedKeys(node.receive(2, named(of, 6, 1))), []);
+  t.true(peekedKeys(node.wantMore(WATCH, 1)).includes(of));
+});
+
+test('a replica ends its reply after a large value', (t) => {
+  const node = createIntroducer(3);
+  const keys = [key('k1'), key('k2')];
+  node.receive(3, { kind: 'store', request: undefined, records: keys.map((one) => recordAt(5, LARGE, one)) });
+  node.syncDisk();
+  const replies = sends(node.receive(2, { kind: 'peek', watch: WATCH, poll: 1, keys }));
+  t.deepEqual(
+    replies.map(
+      ({ message }) => message.kind === 'peeked' && [message.records.length, message.absentKeys.length],
+    ),
+    [[1, 0]],
+  );
+});
