@@ -7,7 +7,7 @@ const OPTION_NAMES = {
   delete: ['level', 'etag'],
   deletePrefix: ['level'],
   list: ['prefix', 'start', 'end', 'reverse', 'values', 'limit', 'level'],
-  watch: ['after', 'onReached', 'wait'],
+  watch: ['after', 'onReached', 'wait', 'signal'],
   transact: ['timeoutMs'],
   lock: ['holder', 'ttlMs', 'waitMs', 'signal'],
   campaign: ['holder', 'ttlMs', 'waitMs', 'signal'],

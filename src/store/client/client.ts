@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { Level } from '../../base/model/operation.ts';
+import { createAbortable } from './abortable.ts';
 import type { Answer } from './answer.ts';
 import { ArgumentEncoder } from './arguments.ts';
 import type { SendRepeatable } from './atomic-request.ts';
@@ -264,7 +265,11 @@ export class Client {
 
   /** Yields the holder of a lock, or undefined while it is free, and then each change, until the client is closed. */
   observe<Value = unknown>(name: string): AsyncGenerator<LockHolder<Value> | undefined> {
-    return observeLock(this.#sendRepeatable, name, () => this.#watch('/txn/watch', { lock: name }, {}));
+    return createAbortable((signal) =>
+      observeLock<Value>(this.#sendRepeatable, name, () =>
+        this.#watch('/txn/watch', { lock: name }, { signal }),
+      ),
+    );
   }
 
   readonly #sendRepeatable: SendRepeatable = async ({ routingKey, idempotencyKey, isRead, ...request }) => {
@@ -291,24 +296,28 @@ export class Client {
     target: Watched | { readonly lock: string },
     options: WatchOptions,
   ): AsyncGenerator<Change<Value>> {
-    const { after, onReached, wait } = this.#check('watch', Object.values(target)[0] ?? '', options);
-    return watchKeys<Value>({
-      target,
-      route,
-      after,
-      onReached,
-      wait,
-      timeoutMs: this.#timeoutMs,
-      firstNodeIndex: this.#watchCount++,
-      addresses: () => {
-        // Not awaited: this attempt uses the known nodes, and later ones benefit from the new map.
-        void this.#ring.refresh();
-        return this.#ring.addresses();
-      },
-      open: (address, path) => this.#connections.open(address, path),
-      isClosed: () => this.#connections.isClosed,
-      mayNeedTls: () => this.#connections.mayNeedTls,
-    });
+    const { after, onReached, wait, signal } = this.#check('watch', Object.values(target)[0] ?? '', options);
+    const firstNodeIndex = this.#watchCount++;
+    const watch = (ended: AbortSignal) =>
+      watchKeys<Value>({
+        ended,
+        target,
+        route,
+        after,
+        onReached,
+        wait,
+        timeoutMs: this.#timeoutMs,
+        firstNodeIndex,
+        addresses: () => {
+          // Not awaited: this attempt uses the known nodes, and later ones benefit from the new map.
+          void this.#ring.refresh();
+          return this.#ring.addresses();
+        },
+        open: (address, path) => this.#connections.open(address, path, ended),
+        isClosed: () => this.#connections.isClosed,
+        mayNeedTls: () => this.#connections.mayNeedTls,
+      });
+    return createAbortable(watch, signal);
   }
 
   /**

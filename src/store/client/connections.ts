@@ -124,21 +124,32 @@ export class Connections {
     }
   }
 
-  /** Opens a streaming GET request, which stays open until either side closes it. */
-  async open(address: string, path: string): Promise<StreamResult> {
+  /** Opens a streaming GET request, which stays open until either side closes it, or `ended` is aborted. */
+  async open(address: string, path: string, ended?: AbortSignal): Promise<StreamResult> {
+    // Not `AbortSignal.any`, which leaves an entry in the client's signal for each watch.
+    const stream = new AbortController();
+    const abort = (): void => stream.abort();
+    const causes = [this.#abortOnClose.signal, ended];
+    const release = (): void => {
+      for (const cause of causes) cause?.removeEventListener('abort', abort);
+    };
+    for (const cause of causes) cause?.addEventListener('abort', abort);
     try {
-      const { statusCode: status, body } = await this.#streamAgent.request({
+      const response = this.#streamAgent.request({
         origin: `${this.#scheme}://${address}`,
         path,
         method: 'GET',
         headers: this.#headers,
         headersTimeout: STREAM_HEADERS_TIMEOUT_MS,
         bodyTimeout: STREAM_SILENCE_TIMEOUT_MS,
-        signal: this.#abortOnClose.signal,
+        signal: stream.signal,
       });
+      const { statusCode: status, body } = await Promise.race([response, rejectOnAbort(stream.signal)]);
+      body.once('close', release);
       this.#hasResponse = true;
       return { kind: 'opened', status, body };
     } catch (error) {
+      release();
       // A GET has no side effects, so there is no need to know whether it was sent.
       return { kind: 'unanswered', error };
     }

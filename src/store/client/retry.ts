@@ -97,8 +97,16 @@ export function maxBackoffMs(attempt: number): number {
  * Sleeps before a retry, using exponential backoff with full jitter (Brooker, "Exponential backoff and
  * jitter", 2015).
  */
-export function backOff(attempt: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, Math.random() * maxBackoffMs(attempt)));
+export function backOff(attempt: number, signal?: AbortSignal): Promise<void> {
+  return new Promise((resolve) => {
+    const end = (): void => {
+      clearTimeout(timer);
+      signal?.removeEventListener('abort', end);
+      resolve();
+    };
+    const timer = setTimeout(end, Math.random() * maxBackoffMs(attempt));
+    signal?.addEventListener('abort', end);
+  });
 }
 
 /** A longer timer would fire at once. */

@@ -22,6 +22,8 @@ export interface WatchOptions {
   readonly onReached?: ((position: string) => void) | undefined;
   /** Waits for as long as no node accepts the watch, and then resumes. By default it fails after `timeoutMs`. */
   readonly wait?: boolean | undefined;
+  /** Ends the watch at once. The loop then throws the signal's reason. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 /** Statuses that are worth retrying: the node is not ready (503), or a proxy cannot reach it (502, 504). */
@@ -53,6 +55,8 @@ export async function* watchKeys<Value>(options: {
   /** Returns the nodes that are known now. */
   readonly addresses: () => readonly string[];
   readonly open: (address: string, path: string) => Promise<StreamResult>;
+  /** Aborted when this watch alone is to end. */
+  readonly ended: AbortSignal;
   readonly isClosed: () => boolean;
   /** Whether the client uses no TLS, and no node has ever responded to it. */
   readonly mayNeedTls: () => boolean;
@@ -61,7 +65,7 @@ export async function* watchKeys<Value>(options: {
   let failureCount = 0;
   let failingSince = 0;
   let connectionError: unknown;
-  for (let nodeIndex = options.firstNodeIndex; ; nodeIndex += 1) {
+  for (let nodeIndex = options.firstNodeIndex; !options.ended.aborted; nodeIndex += 1) {
     const addresses = options.addresses();
     const query = new URLSearchParams(options.target);
     if (position !== undefined) query.set('after', position);
@@ -74,6 +78,7 @@ export async function* watchKeys<Value>(options: {
       failureCount = 0;
       connectionError = undefined;
       for await (const event of parseEvents(stream.body)) {
+        if (options.ended.aborted) return;
         position = event.get('id') ?? position;
         if (event.get('event') === 'changed') yield parseChange<Value>(event, position);
         else if (event.get('event') === 'reached' && position !== undefined) options.onReached?.(position);
@@ -85,7 +90,7 @@ export async function* watchKeys<Value>(options: {
       // An earlier error that suggests a TLS mismatch is kept, because it explains the most.
       connectionError = stream.error;
     }
-    if (options.isClosed()) return;
+    if (options.isClosed() || options.ended.aborted) return;
     // A stream that has ended counts as a failure too, so that reconnecting always backs off.
     if (failureCount === 0) failingSince = performance.now();
     failureCount += 1;
@@ -102,7 +107,7 @@ export async function* watchKeys<Value>(options: {
       error.message += '; with the option wait, a watch waits for the nodes';
       if (options.wait !== true) throw error;
     }
-    await backOff(failureCount - 1);
+    await backOff(failureCount - 1, options.ended);
   }
 }
 

@@ -103,3 +103,35 @@ test('a watch outlasts an outage only with the option wait, which its error name
   state = 'after';
   t.like(await resumed, { value: { value: 2 } });
 });
+
+test('a signal or return() ends one quiet watch, and leaves the others open', async (t) => {
+  const { address, node } = await openLoneServer(t);
+  const client = new Client({ nodes: [address], strict: true, timeoutMs: 60_000 });
+  t.teardown(() => client.close());
+  const abort = new AbortController();
+  const { signal } = abort;
+  const [returned, observed] = [client.watch({ key: 'k' }), client.observe('lock')];
+  await observed.next();
+  const [aborted, kept] = [client.watch({ key: 'k' }, { signal }).next(), client.watch({ key: 'k' }).next()];
+  const pending = [returned.next(), observed.next()];
+  await until('the watches', async () => node.watchers.count === 4 || undefined);
+  await Promise.all([returned.return(undefined), observed.return(undefined)]);
+  for (const next of pending) t.like(await next, { done: true });
+  abort.abort(new Error('enough'));
+  await t.throwsAsync(aborted, { message: 'enough' });
+  await t.throwsAsync(client.watch({ key: 'k' }, { signal }).next(), { message: 'enough' });
+  await until('one watch', async () => node.watchers.count === 1 || undefined);
+  await client.put('k', 1);
+  t.like(await kept, { value: { value: 1 } });
+});
+
+test('a signal ends a watch whose loop is busy, without the changes that have arrived', async (t) => {
+  const { address } = await openWatchedNode(t, formatChange(1) + formatChange(2));
+  const client = new Client({ nodes: [address] });
+  t.teardown(() => client.close());
+  const abort = new AbortController();
+  const changes = client.watch({ key: 'k' }, { signal: abort.signal });
+  await changes.next();
+  abort.abort(new Error('enough'));
+  await t.throwsAsync(changes.next(), { message: 'enough' });
+});
