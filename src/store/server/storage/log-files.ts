@@ -25,8 +25,13 @@ const SNAPSHOT_BATCH_CHARACTERS = 1024 * 1024;
 /** Recovery writes a snapshot if there are more log files than this. Every restart adds one. */
 const MAX_FILES = 16;
 const REWRITE_BUFFER_BYTES = 1024 * 1024;
-/** With O_DSYNC, a write returns only once it is on disk. */
-const DURABLE_WRITE_FLAGS = constants.O_CREAT | constants.O_TRUNC | constants.O_WRONLY | constants.O_DSYNC;
+/**
+ * On Linux, a write with O_DSYNC returns only once it is on disk. On macOS only F_FULLFSYNC flushes the drive's cache
+ * (fsync(2)), which libuv's sync uses (src/unix/fs.c).
+ */
+const USES_DSYNC = process.platform === 'linux';
+const WRITE_FLAGS =
+  constants.O_CREAT | constants.O_TRUNC | constants.O_WRONLY | (USES_DSYNC ? constants.O_DSYNC : 0);
 
 /** `fs.write` on a raw descriptor takes about two thirds of the time of `FileHandle.write`. */
 const writeAt = promisify(write);
@@ -38,7 +43,7 @@ type FileKind = 'log' | 'snapshot';
  * from index 0 on, and `500.snapshot1` replaces all entries before index 500. The trailing 1 is the format
  * version. Format 2 adds short keys, so a file of format 1 migrates by being renamed.
  *
- * Files are sequences of checksummed batches (see `batch.ts`), each appended with one O_DSYNC write. A
+ * Files are sequences of checksummed batches (see `batch.ts`), each appended with one durable write. A
  * snapshot starts a new log file, and the log files that it covers are deleted.
  *
  * During recovery, a torn batch at the end of the log is dropped, since it was never acknowledged. Unreadable
@@ -120,6 +125,7 @@ export class LogFileEngine implements Engine {
     const { bytesWritten } = await writeAt(this.#file.fd, bytes, 0, bytes.length, this.#position);
     // A full disk can cause a short write. That is fine as long as only padding is missing.
     if (bytesWritten < batch.length) throw Object.assign(new Error('no space left'), { code: 'ENOSPC' });
+    if (!USES_DSYNC) await this.#file.datasync();
     if (!fits) this.#allocatedBytes = this.#position + bytesWritten;
     this.#position += batch.length;
     if (this.#position > MAX_FILE_BYTES) this.#needsNewFile = true;
@@ -161,7 +167,7 @@ export class LogFileEngine implements Engine {
   }
 
   async #openFile(firstIndex: number): Promise<FileHandle> {
-    const file = await open(this.#path('log', firstIndex), DURABLE_WRITE_FLAGS, PRIVATE_FILE_MODE);
+    const file = await open(this.#path('log', firstIndex), WRITE_FLAGS, PRIVATE_FILE_MODE);
     try {
       await syncFolder(this.#folder);
     } catch (error) {
