@@ -2,6 +2,7 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { LIMITS } from '../limits.ts';
 import { readValueBody } from '../rest/body.ts';
+import { UNKNOWN_WRITE_ADVICE } from '../rest/kv-replies.ts';
 import { parseKeyInPath } from '../rest/parameters.ts';
 import { Problem } from '../rest/problem.ts';
 import { type HttpReply, jsonReply } from '../rest/reply.ts';
@@ -48,7 +49,7 @@ export async function forwardWrite(
   const response = await pool.httpClient.request(method, worker.address, `${path}?${query}`, extras);
   if (response !== undefined) return response;
   // Reply as a node does when a write times out, with no replica known to have stored it.
-  const detail = `node ${worker.nodeId} did not reply: read the key to see whether the write happened`;
+  const detail = `node ${worker.nodeId} did not reply, so the result of the write is unknown: ${UNKNOWN_WRITE_ADVICE}`;
   return jsonReply({ status: 'partial_failure', replicas: 0, outcome: 'unknown', detail }, 503);
 }
 

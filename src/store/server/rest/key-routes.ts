@@ -255,7 +255,7 @@ export const KEY_ROUTES: Readonly<Record<string, Route<KeyContext>>> = {
       queryParameter(
         'after',
         { type: 'string' },
-        'position to continue from, the id of a `reached` event; `now`: new changes only',
+        'position to continue from, the id of a `reached` event; `now`: skip the current values, which may still come after a node restarts',
       ),
       headerParameter(
         'Last-Event-ID',

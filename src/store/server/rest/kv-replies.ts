@@ -7,10 +7,14 @@ import type { DecisionNote } from '../runtime/runtime.ts';
 import { Problem } from './problem.ts';
 import { type ResponseWriter, sendBody } from './reply.ts';
 
+/** A read settles nothing: it can return the old value while the write is still on its way. */
+export const UNKNOWN_WRITE_ADVICE =
+  'it may still happen, even after a read that does not show it. If it was conditional or at level=cas, and had an Idempotency-Key, repeat it with that key and Idempotency-Repeated: true; other writes cannot be settled';
+
 const FORGOTTEN_FIELDS = {
   forgotten: true,
   detail:
-    'the result is unknown, since the key no longer remembers whether an earlier attempt happened: read the key instead of retrying',
+    'the result is unknown, since the key no longer remembers whether an earlier attempt happened: no retry can settle it, and a read shows only the current value',
 };
 
 export function sendNotFound(response: ResponseWriter): void {
@@ -43,7 +47,7 @@ export function sendUnavailable(response: ResponseWriter, result: OperationResul
   const detail =
     outcome === 'failed'
       ? 'it was not done in time, and nothing was changed: too few replicas replied, or other clients wrote the same key; retry'
-      : 'the result is unknown, since too few replicas replied in time, or other clients wrote the same key: read the key to see whether it happened';
+      : `the result is unknown, since too few replicas replied in time, or other clients wrote the same key: ${UNKNOWN_WRITE_ADVICE}`;
   const body = JSON.stringify({
     status: 'partial_failure',
     replicas: storedCount,
