@@ -1,12 +1,16 @@
 import type { ClientRequest, IncomingMessage, RequestOptions } from 'node:http';
 import { request as httpRequest } from 'node:http';
 import { request as httpsRequest } from 'node:https';
+import { Problem } from './rest/problem.ts';
 import type { HttpReply } from './rest/reply.ts';
+import { getReadLimit } from './runtime/read-budget.ts';
 import type { Tls, TlsFiles } from './tls.ts';
 import type { Tokens } from './tokens.ts';
 
 /** Default timeout of a request. */
 export const HTTP_TIMEOUT_MS = 2_000;
+/** A response becomes one string, which must fit into the heap and into V8's limit of about 512 MiB. */
+const MAX_RESPONSE_BYTES = Math.min(3 * getReadLimit(), 500_000_000);
 
 export interface HttpClientOptions {
   readonly tokens: Pick<Tokens, 'own'>;
@@ -58,7 +62,19 @@ export class HttpClient {
     return new Promise((resolve) => {
       const onResponse = (response: IncomingMessage): void => {
         const chunks: Buffer[] = [];
-        response.on('data', (chunk: Buffer) => chunks.push(chunk));
+        let bytes = 0;
+        response.on('data', (chunk: Buffer) => {
+          chunks.push(chunk);
+          bytes += chunk.length;
+          if (bytes <= MAX_RESPONSE_BYTES) return;
+          const detail = `the response exceeds the ${MAX_RESPONSE_BYTES} bytes that can be forwarded: name fewer keys, or ask a node directly`;
+          resolve({
+            status: 413,
+            body: new Problem(413, 'Too large', detail).body,
+            type: 'application/problem+json',
+          });
+          response.destroy();
+        });
         response.on('end', () => resolve(toHttpResponse(response, Buffer.concat(chunks).toString())));
         response.on('error', () => resolve(undefined));
       };

@@ -23,6 +23,7 @@ import { findUnreadyReason } from './readiness.ts';
 import { Problem } from './rest/problem.ts';
 import { RingMembership } from './ring-membership.ts';
 import { type Clock, createClock } from './runtime/clock.ts';
+import { getReadLimit, ReadBudget } from './runtime/read-budget.ts';
 import { RequestQueue } from './runtime/request-queue.ts';
 import type { Runtime } from './runtime/runtime.ts';
 import { WatchRegistry } from './runtime/watchers.ts';
@@ -113,6 +114,7 @@ export class LiveNode {
     this.requestQueue = new RequestQueue(
       () => this.#servingRuntime,
       configuration.operationTimeoutMs,
+      new ReadBudget(getReadLimit(), configuration.maxValueBytes),
       tracing?.bind,
     );
     this.memberHealth = new MemberHealth(folder.nodeId);

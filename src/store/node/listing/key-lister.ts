@@ -9,6 +9,7 @@ import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import { createTimerId } from '../timer.ts';
 import { PendingListing } from './pending-listing.ts';
+import { MAX_KEY_CHARACTERS } from './scan-keys.ts';
 
 /** A page ends after this many rounds even if it is not full, which bounds the work for one request. */
 const MAX_ROUNDS = 16;
@@ -105,7 +106,9 @@ export class KeyLister {
     for (const key of result.keys.slice(0, room)) versionByKey.set(key, round.getVersion(key));
     const next = result.keys.length > room ? result.keys[room - 1] : result.next;
     const finishedRounds = page.finishedRounds + 1;
-    if (next === undefined || result.keys.length >= room || finishedRounds === MAX_ROUNDS)
+    const characters = [...versionByKey.keys()].reduce((sum, key) => sum + key.length, 0);
+    const isFull = result.keys.length >= room || characters >= MAX_KEY_CHARACTERS;
+    if (next === undefined || isFull || finishedRounds === MAX_ROUNDS)
       return this.#reply(request, page, next, effects);
     this.#beginRound(request, { ...round.listing, after: next }, { versionByKey, finishedRounds }, effects);
   }

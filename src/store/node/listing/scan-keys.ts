@@ -19,6 +19,8 @@ export interface OrderedRecords {
 
 /** A reply ends after this many deleted keys, which bounds its size and the time to build it. */
 export const MAX_DELETED_KEYS = 4_096;
+/** A reply ends once its keys have this many characters. A page then takes no further round. */
+export const MAX_KEY_CHARACTERS = 1024 * 1024;
 
 /**
  * The replica side of a key listing: returns the first `limit` selected keys that have a value, and the
@@ -29,11 +31,14 @@ export function scanKeys(store: OrderedRecords, listing: RangeListing, now: Tick
   const { prefix, after, limit, range: { start = '', end } = {} } = listing;
   const keys: ListedKey[] = [];
   let liveCount = 0;
+  let characters = 0;
   for (const record of findRecords(store, listing)) {
     const { key, version, value } = recordAt(record, now);
     if (key === after) continue;
     if (!isUnderPrefix(key, prefix) || key < start || (end !== undefined && key >= end)) break;
     if (liveCount === limit || keys.length - liveCount === MAX_DELETED_KEYS) return { keys, done: false };
+    if (characters >= MAX_KEY_CHARACTERS) return { keys, done: false };
+    characters += key.length;
     keys.push({ key, version, live: value !== null });
     if (value !== null) liveCount += 1;
   }

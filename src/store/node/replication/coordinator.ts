@@ -25,6 +25,9 @@ import { addTargetIncarnation, targetIncarnations } from './target-incarnations.
 import type { VersionClock } from './version-clock.ts';
 import { isOvertaken, isReplyToEarlierAttempt, toWriteReply } from './write-reply.ts';
 
+/** A finished read of a larger value does not wait to repair a late replica, since a silent one would fill the heap. */
+const MAX_KEPT_CHARACTERS = 64 * 1024;
+
 /**
  * Coordinates Dynamo-style quorum operations: reads at level `quorum`, and writes other than `cas` at levels
  * `quorum` and `one`.
@@ -314,6 +317,8 @@ export class Coordinator {
     }
     if (pending.stage === 'repairing' && pending.keyQuorum.isReachedBy(pending.holders))
       this.#reply(pending, effects);
+    if (pending.stage === 'replied' && (pending.foundRecord?.value?.length ?? 0) > MAX_KEPT_CHARACTERS)
+      return this.#removePending(pending.request, effects);
     // A read in repair waits for acknowledgements of its write-back, which `isComplete` does not count.
     if (!pending.isComplete || pending.stage === 'repairing') return;
     if (pending.stage === 'asking' && this.#askSpareReplicas(pending, effects)) return;

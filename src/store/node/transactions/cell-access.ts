@@ -24,7 +24,7 @@ export function* readCells(context: TaskContext, names: readonly string[]): Task
 }
 
 /** Each cell can have some megabytes, so batches start small, and double only while they stay below this size. */
-const FIRST_BATCH_CELLS = 8;
+export const FIRST_BATCH_CELLS = 8;
 const SMALL_BATCH_CHARACTERS = 256 * 1024;
 
 /** Like `readCells`, for cells of unknown size. Returns only the first ones once these exceed `maxCharacters`. */

@@ -8,6 +8,7 @@ import { RESERVED_PREFIX } from '../../../base/model/reserved-keys.ts';
 import type { AtomicKind, AtomicRequest, AtomicResult } from '../../../base/model/transaction.ts';
 import { PROTECTED } from '../../node/protections.ts';
 import { LOCK_CELLS, type SeenCell } from '../../node/transactions/cell.ts';
+import { FIRST_BATCH_CELLS } from '../../node/transactions/cell-access.ts';
 import { AtomicCoordinator, type AtomicDriver } from '../../node/transactions/coordinator.ts';
 import { toReservedKey } from '../codec/reserved-key.ts';
 import type { Configuration } from '../configuration.ts';
@@ -115,9 +116,16 @@ export class AtomicService {
     if (this.#node.requestQueue.isFull(timeoutMs))
       throw new Problem(503, 'Too busy', 'the node has more requests than it can handle: retry later');
     const isAbandoned = () => connection.destroyed || this.#node.isClosing;
-    return new Promise((resolve) =>
-      this.#coordinator.call(kind, request, { timeoutTicks: timeoutMs, isAbandoned }, resolve),
-    );
+    const start = (timeoutTicks: number): Promise<AtomicResult<Kind>> =>
+      new Promise((resolve) => this.#coordinator.call(kind, request, { timeoutTicks, isAbandoned }, resolve));
+    if (kind !== 'list') return start(timeoutMs);
+    // The coordinator counts cells only once they have arrived.
+    const deadline = this.#node.now + timeoutMs;
+    return this.#node.requestQueue.readBudget
+      .run(FIRST_BATCH_CELLS * this.maxValueBytes, timeoutMs, () =>
+        start(Math.max(1, deadline - this.#node.now)),
+      )
+      .then((result) => result ?? { kind: 'failed', reason: 'busy' });
   }
 
   notice(seen: SeenCell): void {

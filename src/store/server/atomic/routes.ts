@@ -77,7 +77,7 @@ function handleWatch(context: AtomicContext, { request, response, query }: Route
   const open = prepareCellWatch(context, { key, prefix, lock, after });
   if (!startEventStream(response)) return;
   const watcher = open({
-    send: (events) => events.length === 0 || response.write(events.map(formatEvent).join('')),
+    send: (events) => events.length === 0 || response.write(Buffer.from(events.map(formatEvent).join(''))),
     end: () => response.end(),
   });
   response.once('close', () => watcher.close());
@@ -243,7 +243,7 @@ export const ATOMIC_ROUTES: Readonly<Record<string, Route<AtomicContext>>> = {
       queryParameter(
         'after',
         TEXT,
-        'position to continue from, the id of a `reached` event; `now`: new changes only',
+        'position to continue from, the id of a `reached` event; `now`: skip the current values, which may still come after a node restarts',
       ),
       headerParameter(
         'Last-Event-ID',

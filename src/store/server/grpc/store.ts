@@ -15,7 +15,7 @@ import type { AccessControl } from '../rest/access-control.ts';
 import { handleDeletePrefix } from '../rest/delete-prefix.ts';
 import { computeEtag } from '../rest/etag.ts';
 import type { KvRoutes } from '../rest/kv.ts';
-import { handleMultiKeyRead } from '../rest/multi-key.ts';
+import { handleListing } from '../rest/multi-key.ts';
 import { parseKey, parsePrefix } from '../rest/parameters.ts';
 import { Problem } from '../rest/problem.ts';
 import type { ResponseWriter } from '../rest/reply.ts';
@@ -168,7 +168,7 @@ function forwardToRest(
   const { request } = call;
   // Only `List` and `DeletePrefix` have no field `key`.
   if (request.key === undefined)
-    return (method === 'GET' ? handleMultiKeyRead : handleDeletePrefix)(
+    return (method === 'GET' ? handleListing : handleDeletePrefix)(
       requestQueue,
       response,
       createQuery(request),
@@ -370,12 +370,18 @@ class ResponseCollector implements ResponseWriter {
     this.#headers = headers;
   }
 
-  end(body: string): void {
+  end(body: string | Buffer): void {
     this.writableEnded = true;
     const etag = this.#header('etag') ?? '';
     const expires = Number(this.#header('record-expires') ?? 0);
     const version = this.#header('record-version') ?? '';
-    this.#onReply({ httpStatus: this.#httpStatus, etag, version, expires, body: JSON.parse(body) });
+    this.#onReply({
+      httpStatus: this.#httpStatus,
+      etag,
+      version,
+      expires,
+      body: JSON.parse(body.toString()),
+    });
   }
 
   #header(name: string): string | undefined {

@@ -1,14 +1,16 @@
+import type { ServerResponse } from 'node:http';
 import { must } from '../../../base/lib/assert.ts';
 import type { Key } from '../../../base/model/ids.ts';
-import { getKeyOrder } from '../../../base/model/listing.ts';
-import type { OperationResult } from '../../../base/model/operation.ts';
+import type { RangeListing } from '../../../base/model/listing.ts';
 import type { StoredRecord } from '../../../base/model/record.ts';
+import { MAX_KEY_CHARACTERS } from '../../node/listing/scan-keys.ts';
 import { toReadResult } from '../../node/replication/client-reply.ts';
 import { LIMITS } from '../limits.ts';
 import type { RequestQueue } from '../runtime/request-queue.ts';
+import { BatchReader } from './batch-reader.ts';
 import { QueryParameters } from './parameters.ts';
 import { badRequest, Problem } from './problem.ts';
-import { type ResponseWriter, sendBody, sendProblem } from './reply.ts';
+import { type ResponseWriter, sendBody, sendPart } from './reply.ts';
 
 const ALLOWED_PARAMETERS = [
   'key',
@@ -23,131 +25,143 @@ const ALLOWED_PARAMETERS = [
   'level',
   'timeout_ms',
 ];
-/** Limit on the total JSON length of a page's values. A single larger value gets a page to itself. */
-const MAX_CHARACTERS_ON_PAGE = 4 * 1024 * 1024;
-/** Limit on the number of values per page that are read from other nodes, whose sizes are not known yet. */
-const MAX_REMOTE_VALUES = 256;
+/** With its cursor, a page stays within gRPC's default limit of 4 MiB. A larger value gets a page to itself. */
+const MAX_PAGE_BYTES = 4 * 1024 * 1024 - 2 * LIMITS.keyBytes;
+/** A response does not wait for the read budget while it holds more than this. */
+const MAX_HELD_BYTES = 256 * 1024;
 
-/** `GET /kv?key=a&key=b` reads several keys; `GET /kv?prefix=p` lists keys, page by page. */
-export function handleMultiKeyRead(
-  requestQueue: RequestQueue,
-  response: ResponseWriter,
-  query: string,
-): void {
-  const parameters = new QueryParameters(query, ALLOWED_PARAMETERS);
-  const { keys } = parameters;
-  if (keys.length === 0) return listKeys(requestQueue, response, parameters);
-  if (keys.length > LIMITS.keysPerRequest)
-    throw badRequest(`${keys.length} keys at once; allowed: up to ${LIMITS.keysPerRequest}`);
-  readKeys(requestQueue, keys, parameters, (results) =>
-    sendBody(response, 200, `{"results":${formatResults(results, parameters, requestQueue)}}`),
-  );
+interface ListedPage {
+  readonly keys: readonly Key[];
+  readonly next: Key | undefined;
+  /** For each key, its record if this node has the newest version and may use it. */
+  readonly localRecords: readonly (StoredRecord | undefined)[];
 }
 
-/** Replies with one page of keys, and with their values if requested. `timeout_ms` covers both steps. */
-function listKeys(requestQueue: RequestQueue, response: ResponseWriter, parameters: QueryParameters): void {
-  const { prefix, cursorKey, limit, includesValues, level, range } = parameters;
+/** `GET /kv?key=a&key=b` reads several keys independently. A large response is streamed as fast as the client reads. */
+export async function handleMultiKeyRead(
+  queue: RequestQueue,
+  response: ServerResponse,
+  query: string,
+): Promise<void> {
+  const parameters = new QueryParameters(query, ALLOWED_PARAMETERS);
+  const { keys } = parameters;
+  if (keys.length === 0) return handleListing(queue, response, query);
+  if (keys.length > LIMITS.keysPerRequest)
+    throw badRequest(`${keys.length} keys at once; allowed: up to ${LIMITS.keysPerRequest}`);
+  const reader = new BatchReader(queue, parameters);
+  const unreadKeys = [...new Set(keys)];
+  let parts = beginResults(await reader.readNext(unreadKeys));
+  while (unreadKeys.length > 0 && !response.destroyed) {
+    if (parts.reduce((bytes, { length }) => bytes + length, 0) > MAX_HELD_BYTES)
+      await sendPart(response, Buffer.concat(parts.splice(0)));
+    else parts = parts.concat(await reader.readNext(unreadKeys));
+  }
+  const rest = Buffer.concat([...parts, Buffer.from('}}')]);
+  if (response.headersSent) response.end(rest);
+  else sendBody(response, 200, rest);
+}
+
+/** `GET /kv?prefix=p` replies with one page of keys, and with their values if requested. `timeout_ms` covers both steps. */
+export async function handleListing(
+  queue: RequestQueue,
+  response: ResponseWriter,
+  query: string,
+): Promise<void> {
+  const parameters = new QueryParameters(query, ALLOWED_PARAMETERS);
+  const { prefix, cursorKey, limit, includesValues, level, range, timeoutMs = LIMITS.timeoutMs } = parameters;
   const listing = { prefix, after: cursorKey, limit, ...(range === undefined ? {} : { range }) };
-  const compareKeys = getKeyOrder(listing);
-  const advice = range === undefined ? 'retry' : 'retry; start, end and reverse need nodes newer than 0.2.0';
-  const { timeoutMs = requestQueue.defaultTimeoutMs } = parameters;
-  const deadline = performance.now() + timeoutMs;
-  const sendIncomplete = () =>
-    sendProblem(
-      response,
-      new Problem(503, 'Keys may be missing', `too few replicas of a range replied: ${advice}`),
+  const reader = new BatchReader(queue, parameters);
+  // The listing consults a quorum; stronger levels need a read of each key.
+  const usesLocalValues = includesValues && (level === undefined || level === 'quorum' || level === 'one');
+  const page = await queue.readBudget.run(
+    Math.min(limit * LIMITS.keyBytes, MAX_KEY_CHARACTERS),
+    timeoutMs,
+    () => listKeys(queue, listing, { timeoutMs: reader.remainingMs, usesLocalValues }),
+  );
+  if (page === undefined)
+    throw new Problem(
+      503,
+      'Too busy',
+      'other reads take the memory that this one needs: retry with a higher timeout_ms',
     );
-  const sendPage = (fieldJson: string, nextCursorKey: Key | undefined) =>
-    sendBody(response, 200, `{${fieldJson}${formatCursor(nextCursorKey)}}`);
-  const timer = setTimeout(sendIncomplete, timeoutMs);
+  if (!includesValues)
+    return sendBody(
+      response,
+      200,
+      Buffer.from(`{"keys":${JSON.stringify(page.keys)}${formatCursor(page.next)}}`),
+    );
+  const entries = await fillPage(
+    page,
+    reader,
+    (bytes) =>
+      response.destroyed || reader.isPastHalfTime || (queue.readBudget.hasWaiters && bytes > MAX_HELD_BYTES),
+  );
+  const next = entries.length < page.keys.length ? page.keys[entries.length - 1] : page.next;
+  sendBody(response, 200, Buffer.concat([...beginResults(entries), Buffer.from(`}${formatCursor(next)}}`)]));
+}
 
-  requestQueue.list(listing, parameters.timeoutMs, (page, getLocalNewest) => {
-    clearTimeout(timer);
-    // The timeout has already answered the request.
-    if (response.writableEnded) return;
-    if (page.kind === 'failed') return sendIncomplete();
-    if (!includesValues) return sendPage(`"keys":${JSON.stringify(page.keys)}`, page.next);
-
-    // The listing has already consulted a quorum; stronger levels need a read of each key.
-    const canUseLocalValues = level === undefined || level === 'quorum' || level === 'one';
-    const contents = fillPage(page.keys, canUseLocalValues ? getLocalNewest : () => undefined);
-    const sendValues = (remoteResults: readonly KeyResult[]): void => {
-      const results = [...contents.localResults, ...remoteResults].sort(([a], [b]) => compareKeys(a, b));
-      sendPage(
-        `"results":${formatResults(results, parameters, requestQueue)}`,
-        contents.cursorKey ?? page.next,
-      );
-    };
-    if (contents.remoteKeys.length === 0) return sendValues([]);
-    const readOptions = { level, timeoutMs: Math.max(0, deadline - performance.now()) };
-    // Deferred: this callback runs inside a step of the node, which is not reentrant.
-    setImmediate(() => readKeys(requestQueue, contents.remoteKeys, readOptions, sendValues));
+function listKeys(
+  queue: RequestQueue,
+  listing: RangeListing,
+  {
+    timeoutMs,
+    usesLocalValues,
+  }: { readonly timeoutMs: number | undefined; readonly usesLocalValues: boolean },
+): Promise<ListedPage> {
+  const advice =
+    listing.range === undefined ? 'retry' : 'retry; start, end and reverse need nodes newer than 0.2.0';
+  return new Promise((resolve, reject) => {
+    const fail = (): void =>
+      reject(new Problem(503, 'Keys may be missing', `too few replicas of a range replied: ${advice}`));
+    const timer = setTimeout(fail, timeoutMs ?? queue.defaultTimeoutMs);
+    // A little less than the timer, so that the keys of finished rounds still make a page.
+    queue.list(listing, timeoutMs ?? 0.9 * queue.defaultTimeoutMs, (page, getLocalNewest) => {
+      clearTimeout(timer);
+      if (page.kind === 'failed') return fail();
+      resolve({
+        keys: page.keys,
+        next: page.next,
+        localRecords: usesLocalValues ? page.keys.map(getLocalNewest) : [],
+      });
+    });
   });
 }
 
-type KeyResult = readonly [key: Key, result: OperationResult];
-
-interface PageContents {
-  /** Results for the keys whose newest version is stored on this node. */
-  readonly localResults: readonly KeyResult[];
-  /** Keys whose values must be read from other nodes. */
-  readonly remoteKeys: readonly Key[];
-  /** The last key that fits, after which the next page begins; undefined if all keys fit. */
-  readonly cursorKey: Key | undefined;
-}
-
-/** Takes keys in order until the page reaches one of its size limits. The first key is always taken. */
-function fillPage(
-  keys: readonly Key[],
-  getLocalNewest: (key: Key) => StoredRecord | undefined,
-): PageContents {
-  const localResults: KeyResult[] = [];
-  const remoteKeys: Key[] = [];
-  let characterCount = 0;
+/** Returns the entries of the first keys, until the page is full or `shouldEnd` before a batch. It always takes one. */
+async function fillPage(
+  { keys, localRecords }: ListedPage,
+  reader: BatchReader,
+  shouldEnd: (bytes: number) => boolean,
+): Promise<readonly Buffer[]> {
+  const remoteKeys = keys.filter((_, index) => localRecords[index] === undefined);
+  const entries: Buffer[] = [];
+  let fetched: Buffer[] = [];
+  let bytes = 0;
   for (const [index, key] of keys.entries()) {
-    const record = getLocalNewest(key);
-    characterCount += record?.value?.length ?? 0;
-    const isFull = characterCount > MAX_CHARACTERS_ON_PAGE || remoteKeys.length === MAX_REMOTE_VALUES;
-    if (isFull && index > 0) return { localResults, remoteKeys, cursorKey: keys[index - 1] };
-    if (record === undefined) remoteKeys.push(key);
-    else localResults.push([key, toReadResult(record)]);
+    const record = localRecords[index];
+    if (record === undefined && fetched.length === 0) {
+      const last = entries.at(-1);
+      if (last !== undefined && (bytes + last.length > MAX_PAGE_BYTES || shouldEnd(bytes))) break;
+      fetched = await reader.readNext(remoteKeys);
+      if (last !== undefined && reader.remainingMs === 0) break;
+    }
+    const entry =
+      record === undefined
+        ? must(fetched.shift(), 'entry', key)
+        : Buffer.from(reader.format(key, toReadResult(record)));
+    bytes += entry.length;
+    if (bytes > MAX_PAGE_BYTES && index > 0) break;
+    entries.push(entry);
   }
-  return { localResults, remoteKeys, cursorKey: undefined };
+  return entries;
 }
 
-/** Reads several keys independently: each one is found, not found, or failed. */
-function readKeys(
-  requestQueue: RequestQueue,
-  keys: readonly Key[],
-  { level, timeoutMs }: Pick<QueryParameters, 'level' | 'timeoutMs'>,
-  onReply: (results: readonly KeyResult[]) => void,
-): void {
-  const reads = keys.map(
-    (key) => ({ kind: 'read', key, ...(level === undefined ? {} : { level }) }) as const,
-  );
-  requestQueue.submitMany(reads, timeoutMs, (results) =>
-    onReply(results.map((result, index) => [must(keys[index], 'key', index), result])),
-  );
-}
-
-function formatResults(
-  results: readonly KeyResult[],
-  { includesExpiry }: QueryParameters,
-  queue: RequestQueue,
-): string {
-  const parts = results.map(
-    ([key, result]) => `${JSON.stringify(key)}:${formatResult(result, includesExpiry, queue)}`,
-  );
-  return `{${parts.join(',')}}`;
-}
-
-/** Builds the JSON by hand, because stored values are already JSON text. */
-function formatResult(result: OperationResult, includesExpiry: boolean, queue: RequestQueue): string {
-  if (result.kind === 'failed' && result.reason === 'not-found') return '{"found":false}';
-  if (result.kind !== 'ok') return '{"outcome":"failed"}';
-  const expires =
-    includesExpiry && result.expires !== undefined ? `,"expires":${queue.toUnixTime(result.expires)}` : '';
-  return `{"found":true,"value":${result.value ?? 'null'}${expires}}`;
+/** Drops the comma of the first entry. */
+function beginResults(entries: readonly Buffer[]): Buffer[] {
+  return [
+    Buffer.from('{"results":{'),
+    ...entries.map((entry, index) => (index === 0 ? entry.subarray(1) : entry)),
+  ];
 }
 
 /** Formats the `cursor` field of a reply; empty on the last page. */

@@ -1,3 +1,5 @@
+import type { ServerResponse } from 'node:http';
+import { IDLE_TIMEOUT_MS } from './http-server.ts';
 import { Problem } from './problem.ts';
 
 /** Alternating header names and values, the form that node:http writes fastest. */
@@ -9,7 +11,7 @@ export interface ResponseWriter {
   readonly destroyed: boolean;
   readonly writableEnded: boolean;
   writeHead(status: number, headers: string[]): unknown;
-  end(body: string): unknown;
+  end(body: string | Buffer): unknown;
 }
 
 /** A complete response, as a route handler returns it. By default, status 200 and content `type` JSON. */
@@ -39,7 +41,7 @@ const NO_HEADERS: HeaderList = [];
 export function sendBody(
   response: ResponseWriter,
   status: number,
-  body: string,
+  body: string | Buffer,
   headers = NO_HEADERS,
   type = 'application/json',
 ): void {
@@ -49,6 +51,15 @@ export function sendBody(
   const baseHeaders = ['content-type', type, 'content-length', length, 'cache-control', 'no-cache'];
   response.writeHead(status, [...baseHeaders, ...headers]);
   response.end(body);
+}
+
+/** Sends a part of a JSON response with status 200. Resolves once the client has read it, or is disconnected. */
+export function sendPart(response: ServerResponse, part: Buffer): Promise<void> {
+  if (!response.headersSent) {
+    response.writeHead(200, ['content-type', 'application/json', 'cache-control', 'no-cache']);
+    response.setTimeout(IDLE_TIMEOUT_MS, () => response.destroy());
+  }
+  return new Promise((resolve) => response.write(part, () => resolve()));
 }
 
 /** Sends 304 Not Modified, which has no body and no Content-Length. */

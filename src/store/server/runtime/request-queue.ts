@@ -8,6 +8,7 @@ import { ticks } from '../../../base/model/time.ts';
 import type { Tracing } from '../tracing/tracing.ts';
 import { ConcurrencyLimit } from './concurrency-limit.ts';
 import { PauseDetector } from './pause-detector.ts';
+import type { ReadBudget } from './read-budget.ts';
 import type { DecisionNote, ListingHandler, ReplyHandler, Runtime } from './runtime.ts';
 import { Timers } from './timers.ts';
 
@@ -57,6 +58,7 @@ interface QueuedRequest {
 export class RequestQueue {
   readonly #getRuntime: () => Runtime | undefined;
   readonly defaultTimeoutMs: number;
+  readonly readBudget: ReadBudget;
   readonly #concurrencyLimit: ConcurrencyLimit;
   readonly #bindToTrace: Tracing['bind'];
   /** Unanswered requests by ticket, a sequence number that is local to this queue. */
@@ -82,9 +84,11 @@ export class RequestQueue {
   constructor(
     getRuntime: () => Runtime | undefined,
     attemptTimeoutMs: number,
+    readBudget: ReadBudget,
     bindToTrace: Tracing['bind'] = (callback) => callback,
   ) {
     this.#bindToTrace = bindToTrace;
+    this.readBudget = readBudget;
     this.#getRuntime = getRuntime;
     this.defaultTimeoutMs = ATTEMPTS_PER_TIMEOUT * attemptTimeoutMs;
     const slowMs = attemptTimeoutMs / SLOW_REPLY_DIVISOR;
@@ -133,6 +137,18 @@ export class RequestQueue {
     if (this.#pauseDetector.check(now) && operation.kind !== 'read')
       setTimeout(() => this.#enqueueAttempt(ticket), CLOSE_EVENTS_DELAY_MS);
     else this.#enqueueAttempt(ticket);
+  }
+
+  /** Whether the failure detector doubts so many of a key's replicas that a read would only wait for its timeout. */
+  lacksReplicas({ key, level }: Operation): boolean {
+    const core = this.#getRuntime()?.core;
+    if (core === undefined) return false;
+    const { membership } = core;
+    const replicas = core.getReplicas(key);
+    const upCount = replicas.filter(
+      (node) => membership.isMember(node) && !membership.isSuspected(node),
+    ).length;
+    return upCount <= (level === 'one' ? 0 : replicas.length / 2);
   }
 
   /** Runs a batch of independent operations. Any that miss the timeout are reported as unavailable. */

@@ -1,10 +1,11 @@
 import test from 'ava';
 import { key } from '../../../../src/base/model/ids.ts';
 import type { OperationResult } from '../../../../src/base/model/operation.ts';
+import { ReadBudget } from '../../../../src/store/server/runtime/read-budget.ts';
 import { RequestQueue } from '../../../../src/store/server/runtime/request-queue.ts';
 
 test('a closed queue replies to later requests at once that they did not happen', async (t) => {
-  const queue = new RequestQueue(() => undefined, 10_000);
+  const queue = new RequestQueue(() => undefined, 10_000, new ReadBudget(1, 1));
   await queue.close(10_000);
   const outcomes: OperationResult[] = [];
   const read = { kind: 'read', key: key('k') } as const;
