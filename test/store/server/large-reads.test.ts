@@ -53,10 +53,8 @@ async function* listByGrpc(address: string): AsyncIterable<{ key: string; value:
   const deadline = performance.now() + TIMEOUT_MS;
   try {
     for (let cursor: string | undefined = ''; cursor !== undefined; ) {
-      const page: { entries?: { key: string; value: string }[]; cursor?: string; status?: string } = await client.call(
-        'List',
-        { prefix: 'page/', values: true, cursor },
-      );
+      const page: { entries?: { key: string; value: string }[]; cursor?: string; status?: string } =
+        await client.call('List', { prefix: 'page/', values: true, cursor });
       // The HTTP client repeats such a request by itself.
       if (page.status === 'UNAVAILABLE' && performance.now() < deadline) continue;
       if (page.status !== undefined) throw new Error(JSON.stringify(page));

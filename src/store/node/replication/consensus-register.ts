@@ -55,7 +55,7 @@ const NO_LINEAGE = { lineageLength: 0 };
 const PREPARED_TIMEOUTS = 3;
 /** Without `queryAsksAll`, a read takes a ballot after this many queries. */
 const MAX_QUERIES = 3;
-/** A silent replica gets a request again after this share of the operation timeout. */
+/** Without `queryAsksAll`, a silent replica gets a request again after this share of the operation timeout. */
 const RESEND_SHARE = 1 / 4;
 
 /**
@@ -197,7 +197,8 @@ export class ConsensusRegister {
     if (proposal.isQueryDue) return this.#query(proposal, now, effects);
     if (proposal.isInFlight) proposal.timeoutCount += 1;
     if (!this.#isOnlySlow(proposal)) return this.#prepare(proposal, now, effects);
-    proposal.askRemainingReplicas(now, RESEND_SHARE * this.#options.settings.operationTimeoutTicks, effects);
+    const { queryAsksAll, operationTimeoutTicks } = this.#options.settings;
+    proposal.askRemainingReplicas(now, queryAsksAll ? 0 : RESEND_SHARE * operationTimeoutTicks, effects);
     this.#setBallotTimer(proposal, now, effects);
   }
 
