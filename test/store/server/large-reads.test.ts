@@ -7,7 +7,8 @@ import { freePorts, Running, until } from './running.ts';
 import { StoreClient } from './store-client.ts';
 
 const [NODES, CLIENTS, LOAD_MS] = IS_SOAK ? [5, 20, 60_000] : [1, 5, 0];
-const TIMEOUT_MS = 120_000;
+/** Only against hangs. All clients share one thread, which a busy machine slows down most. */
+const TIMEOUT_MS = 300_000;
 /** V8 takes two bytes for each character of a value with a euro sign. */
 const [WIDE, NARROW] = ['€'.padEnd(1_000_000, 'x'), 'x'.repeat(1_000_000)];
 const getValue = (index: number): string => (index % 8 === 0 ? WIDE : NARROW);
@@ -83,6 +84,7 @@ test('half-full nodes serve clients that list, read and watch all their large va
     const counts: number[] = [];
     do counts.push(await countValues((ways[index % ways.length] as (typeof ways)[0])()));
     while (performance.now() < endAt);
+    t.log(`client ${index} ended ${Math.round((performance.now() - endAt) / 1_000)} s after the load`);
     return counts;
   };
   let isOver = false;
