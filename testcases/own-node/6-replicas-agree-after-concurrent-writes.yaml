@@ -38,6 +38,20 @@ faults:
   - { at: 220, operation: { update: fig, value: red } }
   - { at: 220, operation: { update: fig, value: green } }
   - { at: 220, operation: { update: fig, value: blue } }
-end: 550
+  # Some of these requests arrive long after the next update.
+  - { at: 250, reorder: 1/3, by: 100, until: 251 }
+  - { at: 250, operation: { update: apple, value: late } }
+  - { at: 250, operation: { update: Berlin, value: late } }
+  - { at: 250, operation: { update: cello, value: late } }
+  - { at: 250, operation: { update: D7, value: late } }
+  - { at: 250, operation: { update: eagle, value: late } }
+  - { at: 250, operation: { update: 42nd, value: late } }
+  - { at: 256, operation: { update: apple, value: last } }
+  - { at: 256, operation: { update: Berlin, value: last } }
+  - { at: 256, operation: { update: cello, value: last } }
+  - { at: 256, operation: { update: D7, value: last } }
+  - { at: 256, operation: { update: eagle, value: last } }
+  - { at: 256, operation: { update: 42nd, value: last } }
+end: 700
 checkState: true
 expect: { all-answered: holds }

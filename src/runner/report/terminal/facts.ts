@@ -25,7 +25,7 @@ export function formatVerdictWithFacts(
     ...(violation === undefined ? [] : [...formatViolations(facts, paint), '']),
     ...formatFacts(facts).map(([label, text]) => `  ${paint.faint(label.padEnd(LABEL_WIDTH))}  ${text}`),
     '',
-    violation === undefined ? verdictLine : `${verdictLine}; ${violation.kind}`,
+    violation === undefined ? verdictLine : `${verdictLine}; impossible state: ${violation.kind}`,
     ...formatFactWarnings(facts).map((text) => `  ${paint.bad('warning'.padEnd(LABEL_WIDTH))}  ${text}`),
   ];
 }
