@@ -122,8 +122,11 @@ export class AtomicService {
     // The coordinator counts cells only once they have arrived.
     const deadline = this.#node.now + timeoutMs;
     return this.#node.requestQueue.readBudget
-      .run(FIRST_BATCH_CELLS * this.maxValueBytes, timeoutMs, () =>
-        start(Math.max(1, deadline - this.#node.now)),
+      .run(
+        FIRST_BATCH_CELLS * this.maxValueBytes,
+        timeoutMs,
+        () => start(Math.max(1, deadline - this.#node.now)),
+        connection,
       )
       .then((result) => result ?? { kind: 'failed', reason: 'busy' });
   }

@@ -48,15 +48,21 @@ export async function handleMultiKeyRead(
   if (keys.length === 0) return handleListing(queue, response, query);
   if (keys.length > LIMITS.keysPerRequest)
     throw badRequest(`${keys.length} keys at once; allowed: up to ${LIMITS.keysPerRequest}`);
-  const reader = new BatchReader(queue, parameters);
-  const unreadKeys = [...new Set(keys)];
-  let parts = beginResults(await reader.readNext(unreadKeys));
-  while (unreadKeys.length > 0 && !response.destroyed) {
-    if (parts.reduce((bytes, { length }) => bytes + length, 0) > MAX_HELD_BYTES)
-      await sendPart(response, Buffer.concat(parts.splice(0)));
-    else parts = parts.concat(await reader.readNext(unreadKeys));
+  const reader = new BatchReader(queue, parameters, response);
+  const { entries } = reader;
+  const [unreadKeys, unsentKeys] = [new Set(keys), new Set(keys)];
+  const takeParts = (): Buffer[] => {
+    const parts = [...unsentKeys].flatMap((key) => entries.get(key) ?? []);
+    for (const key of entries.keys()) unsentKeys.delete(key);
+    entries.clear();
+    return response.headersSent ? parts : beginResults(parts);
+  };
+  while (entries.size < unsentKeys.size && !response.destroyed) {
+    if ([...entries.values()].reduce((bytes, { length }) => bytes + length, 0) > MAX_HELD_BYTES)
+      await sendPart(response, Buffer.concat(takeParts()));
+    else await reader.readAny(unreadKeys);
   }
-  const rest = Buffer.concat([...parts, Buffer.from('}}')]);
+  const rest = Buffer.concat([...takeParts(), Buffer.from('}}')]);
   if (response.headersSent) response.end(rest);
   else sendBody(response, 200, rest);
 }
@@ -70,13 +76,14 @@ export async function handleListing(
   const parameters = new QueryParameters(query, ALLOWED_PARAMETERS);
   const { prefix, cursorKey, limit, includesValues, level, range, timeoutMs = LIMITS.timeoutMs } = parameters;
   const listing = { prefix, after: cursorKey, limit, ...(range === undefined ? {} : { range }) };
-  const reader = new BatchReader(queue, parameters);
+  const reader = new BatchReader(queue, parameters, response);
   // The listing consults a quorum; stronger levels need a read of each key.
   const usesLocalValues = includesValues && (level === undefined || level === 'quorum' || level === 'one');
   const page = await queue.readBudget.run(
     Math.min(limit * LIMITS.keyBytes, MAX_KEY_CHARACTERS),
     timeoutMs,
     () => listKeys(queue, listing, { timeoutMs: reader.remainingMs, usesLocalValues }),
+    response,
   );
   if (page === undefined)
     throw new Problem(
@@ -135,19 +142,18 @@ async function fillPage(
 ): Promise<readonly Buffer[]> {
   const remoteKeys = keys.filter((_, index) => localRecords[index] === undefined);
   const entries: Buffer[] = [];
-  let fetched: Buffer[] = [];
   let bytes = 0;
   for (const [index, key] of keys.entries()) {
     const record = localRecords[index];
-    if (record === undefined && fetched.length === 0) {
+    if (record === undefined && !reader.entries.has(key)) {
       const last = entries.at(-1);
       if (last !== undefined && (bytes + last.length > MAX_PAGE_BYTES || shouldEnd(bytes))) break;
-      fetched = await reader.readNext(remoteKeys);
+      await reader.readFirst(remoteKeys);
       if (last !== undefined && reader.remainingMs === 0) break;
     }
     const entry =
       record === undefined
-        ? must(fetched.shift(), 'entry', key)
+        ? must(reader.entries.get(key), 'entry', key)
         : Buffer.from(reader.format(key, toReadResult(record)));
     bytes += entry.length;
     if (bytes > MAX_PAGE_BYTES && index > 0) break;

@@ -7,12 +7,13 @@ export function getReadLimit(): number {
 
 interface Waiter {
   readonly bytes: number;
-  readonly grant: () => void;
+  readonly connection: { readonly destroyed: boolean } | undefined;
+  readonly end: (isGranted: boolean) => void;
 }
 
 /**
  * Bounds the bytes that all listings and reads of many keys are fetching at one time. The others wait in the order of
- * their arrival. Nobody holds a share while waiting for another share or for a client, so there is no deadlock.
+ * their arrival. A share is released without waiting for another share or for a client, so there is no deadlock.
  */
 export class ReadBudget {
   readonly limitBytes: number;
@@ -29,51 +30,57 @@ export class ReadBudget {
     return this.#waiters.size > 0;
   }
 
-  /**
-   * Runs `fetch` once there is room for `bytes`, or alone if they exceed the limit.
-   * @returns undefined if its turn has not come within `waitMs`
-   */
+  /** The room for reading ahead. Half of the limit is kept for requests that fetch one value at a time. */
+  get spareBytes(): number {
+    return this.hasWaiters ? 0 : this.limitBytes / 2 - this.#usedBytes;
+  }
+
+  /** Runs `fetch` with a share of `bytes`. Returns undefined if `reserve` fails. */
   async run<Result>(
     bytes: number,
     waitMs: number,
     fetch: () => Promise<Result>,
+    connection?: Waiter['connection'],
   ): Promise<Result | undefined> {
-    if (!this.hasWaiters && this.#fits(bytes)) this.#usedBytes += bytes;
-    else if (!(await this.#wait(bytes, waitMs))) return undefined;
+    if (!(await this.reserve(bytes, waitMs, connection))) return undefined;
     try {
       return await fetch();
     } finally {
-      this.#usedBytes -= bytes;
-      // In the next turn, so that timers and other clients are served in between.
-      if (this.hasWaiters) setImmediate(() => this.#grantShares());
+      this.release(bytes);
     }
   }
 
-  #wait(bytes: number, waitMs: number): Promise<boolean> {
+  /** Waits for room, or to be alone if `bytes` exceed the limit. Fails after `waitMs`, or if the client has left. */
+  reserve(bytes: number, waitMs: number, connection: Waiter['connection']): Promise<boolean> {
     return new Promise((resolve) => {
-      const timer = setTimeout(
-        () => {
-          this.#waiters.delete(waiter);
-          this.#grantShares();
-          resolve(false);
-        },
-        Math.max(0, waitMs),
-      );
-      const grant = (): void => {
+      const end = (isGranted: boolean): void => {
         clearTimeout(timer);
-        resolve(true);
+        this.#waiters.delete(waiter);
+        if (isGranted) this.#usedBytes += bytes;
+        resolve(isGranted);
       };
-      const waiter = { bytes, grant };
+      const giveUp = (): void => {
+        end(false);
+        this.#grantShares();
+      };
+      const timer = setTimeout(giveUp, Math.max(0, waitMs));
+      const waiter = { bytes, connection, end };
       this.#waiters.add(waiter);
+      this.#grantShares();
     });
   }
 
+  release(bytes: number): void {
+    this.#usedBytes -= bytes;
+    // In the next turn, so that timers and other clients are served in between.
+    if (this.hasWaiters) setImmediate(() => this.#grantShares());
+  }
+
   #grantShares(): void {
-    for (const waiter of this.#waiters) {
-      if (!this.#fits(waiter.bytes)) return;
-      this.#waiters.delete(waiter);
-      this.#usedBytes += waiter.bytes;
-      waiter.grant();
+    for (const { bytes, connection, end } of this.#waiters) {
+      if (connection?.destroyed) end(false);
+      else if (this.#fits(bytes)) end(true);
+      else return;
     }
   }
 

@@ -1,7 +1,9 @@
 import { performance } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { must } from '../../../base/lib/assert.ts';
 import { ChurnMap } from '../../../base/lib/churn-map.ts';
 import type { ClientTimeouts } from '../../../base/model/client-input.ts';
+import type { Key } from '../../../base/model/ids.ts';
 import type { RangeListing } from '../../../base/model/listing.ts';
 import type { Operation, OperationResult } from '../../../base/model/operation.ts';
 import { ticks } from '../../../base/model/time.ts';
@@ -151,31 +153,30 @@ export class RequestQueue {
     return upCount <= (level === 'one' ? 0 : replicas.length / 2);
   }
 
-  /** Runs a batch of independent operations. Any that miss the timeout are reported as unavailable. */
+  /** Returns a text that is equal for keys with the same replicas. */
+  getReplicaGroup(key: Key): string {
+    return [...(this.#getRuntime()?.core?.getReplicas(key) ?? [])].sort().join();
+  }
+
+  /** Runs independent operations, and replies once for each. Any that miss the timeout are reported as unavailable. */
   submitMany(
     operations: readonly Operation[],
-    timeoutMs: number | undefined,
-    onReply: (results: readonly OperationResult[]) => void,
+    timeoutMs: number,
+    onReply: (operation: Operation, result: OperationResult) => void,
   ): void {
-    const results: OperationResult[] = operations.map(() => UNAVAILABLE);
     const runtime = this.#getRuntime();
-    let pendingCount = operations.length;
-    if (runtime === undefined || pendingCount === 0 || this.#isClosed) return onReply(results);
-    const timer = setTimeout(() => {
-      // Makes the callback below ignore late results.
-      pendingCount = 0;
-      onReply(results);
-    }, timeoutMs ?? this.defaultTimeoutMs);
-    // A batch is not retried, so its one attempt gets all the time.
-    const total = ticks(Math.floor(timeoutMs ?? 0));
+    const pending = new Set(operations.keys());
     const onResult = (index: number, result: OperationResult): void => {
-      if (pendingCount === 0) return;
-      results[index] = result;
-      pendingCount -= 1;
-      if (pendingCount > 0) return;
-      clearTimeout(timer);
-      onReply(results);
+      if (pending.delete(index)) onReply(must(operations[index], 'operation', index), result);
+      if (pending.size === 0) clearTimeout(timer);
     };
+    const failPending = (): void => {
+      for (const index of pending) onResult(index, UNAVAILABLE);
+    };
+    const timer = setTimeout(failPending, timeoutMs);
+    if (runtime === undefined || this.#isClosed) return failPending();
+    // A batch is not retried, so its one attempt gets all the time.
+    const total = ticks(Math.floor(timeoutMs));
     runtime.requestMany(operations, onResult, { attempt: total, total });
   }
 

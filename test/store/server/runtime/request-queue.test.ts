@@ -10,7 +10,7 @@ test('a closed queue replies to later requests at once that they did not happen'
   const outcomes: OperationResult[] = [];
   const read = { kind: 'read', key: key('k') } as const;
   queue.submit(read, 60_000, (outcome) => outcomes.push(outcome));
-  queue.submitMany([read], 60_000, (all) => outcomes.push(...all));
+  queue.submitMany([read], 60_000, (_, outcome) => outcomes.push(outcome));
   const timers = process.getActiveResourcesInfo();
   queue.submit(read, 60_000, (outcome) => outcomes.push(outcome));
   t.deepEqual(process.getActiveResourcesInfo(), timers);
