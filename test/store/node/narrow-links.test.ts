@@ -26,7 +26,7 @@ const TIME_ALLOWANCE = 2;
 /** Of the 40 small operations and the large reads, a quarter may time out. */
 const MAX_FAILURES = 10;
 
-function drawRun(seed: number): { scenario: Scenario; watchers: number; maxBytes: number } {
+function drawRun(seed: number): { scenario: Scenario; watchers: number; maxBytes: number; isLossy: boolean } {
   const dice = new Dice(openStream(seed, 'narrow-links'), 0, 0);
   const [nodes, watchers] = [dice.pick([3, 4, 5]), dice.pick([1, 2, 3])];
   const [size, bytesPerTick] = [dice.pick([100_000, 200_000, 300_000]), dice.pick([2_000, 3_000, 5_000])];
@@ -73,19 +73,33 @@ function drawRun(seed: number): { scenario: Scenario; watchers: number; maxBytes
       ? { ...act, operation: { ...act.operation, value: act.operation.value.padEnd(size, 'x') } }
       : act,
   );
-  return { scenario: { ...scenario, acts }, watchers, maxBytes: BYTES_ALLOWANCE * REPLICAS * fetches * size };
+  const isLossy = file.faults.some((fault) => 'loss' in fault && fault.loss === '1%');
+  return {
+    scenario: { ...scenario, acts },
+    watchers,
+    isLossy,
+    maxBytes: BYTES_ALLOWANCE * REPLICAS * fetches * size,
+  };
 }
 
 for (let seed = 1; seed <= (IS_SOAK ? 500 : 3); seed += 1)
   test(`on narrow links all values arrive within the bound on bytes, and small writes go on: seed ${seed}`, (t) => {
-    const { scenario, watchers, maxBytes } = drawRun(seed);
+    const { scenario, watchers, maxBytes, isLossy } = drawRun(seed);
     let bytes = 0;
     const failures: string[] = [];
+    let largeReads = 0;
     const told = { changed: 0, reached: 0 };
     const onEvent = (event: TraceEvent): void => {
       if (event.kind === 'sent' && event.tick >= START) bytes += measureMessage(event.message);
       if (event.kind === 'replied' && !isDefiniteAnswer(event.outcome))
         failures.push(`${event.request} at ${event.tick}`);
+      if (
+        event.kind === 'replied' &&
+        event.tick >= START &&
+        event.outcome.kind === 'ok' &&
+        event.outcome.value?.endsWith('xxx')
+      )
+        largeReads += 1;
       if (event.kind === 'watch-told') told[event.told.kind] += 1;
     };
     const judge = new Judge(scenario);
@@ -94,6 +108,8 @@ for (let seed = 1; seed <= (IS_SOAK ? 500 : 3); seed += 1)
     playSimulation(scenario, new Recorder(format, { onEvent, onRareEvent: (event) => judge.add(event) }), {});
     const judged = judge.end();
     t.is(told.changed, watchers * VALUES);
+    // A scripted read is not retried, so one may fail on links that lose packets.
+    t.true(largeReads >= READ_LEVELS.length - (isLossy ? 1 : 0), `${largeReads} large reads succeeded`);
     t.true(told.reached >= watchers);
     t.true(bytes <= maxBytes, `${bytes} bytes; allowed: ${maxBytes}`);
     t.true(failures.length <= MAX_FAILURES, failures.join());

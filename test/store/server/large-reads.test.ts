@@ -104,6 +104,6 @@ test('half-full nodes serve clients that list, read and watch all their large va
   const written = statuses.filter((status) => status === 200).length;
   t.log(`values of each pass: ${passes.join(' | ')}; ${written} of ${statuses.length} small writes`);
   for (const { process, output } of nodes) t.is(process.exitCode ?? process.signalCode, null, output);
-  for (const counts of passes) t.true(counts.some((count) => count === KEYS.length));
+  for (const counts of passes) t.true(counts.every((count) => count === KEYS.length));
   t.true(written >= 0.9 * statuses.length);
 });
