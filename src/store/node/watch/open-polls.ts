@@ -91,9 +91,12 @@ export class OpenPolls implements PeekSource {
     const closedKeys: Key[] = [];
     for (const [key, polled] of this.#keys) {
       const { quorum, silent, wasLeftOut, isOverdue } = polled;
-      const isUndecided = quorum.isImpossibleWithout([...silent])
-        ? isOverdue && (quorum.isImpossible || [...silent].some((replica) => !this.#view.isMember(replica)))
-        : !this.#expectsReply(polled) || (isOverdue && (wasLeftOut || changedKeys.has(key)));
+      const needsMoreReplies = quorum.isImpossibleWithout([...silent]);
+      const hasLostReplicas = quorum.isImpossible || [...silent].some((node) => !this.#view.isMember(node));
+      const hasStaleReplies = wasLeftOut || changedKeys.has(key);
+      const isUndecided = needsMoreReplies
+        ? isOverdue && hasLostReplicas
+        : !this.#expectsReply(polled) || (isOverdue && hasStaleReplies);
       if (isUndecided) closedKeys.push(key);
     }
     for (const key of closedKeys) this.#keys.delete(key);
