@@ -18,7 +18,8 @@ export interface Printed {
  */
 const PROGRAMS = {
   npm: '[ "$1" = install ]',
-  npx: 'program=$1; shift; exec "node_modules/.bin/$program" "$@"',
+  // Like npx, it also finds the project's programs from a subfolder.
+  npx: 'program=$1; shift; [ -d node_modules ] && top=. || top=..; exec "$top/node_modules/.bin/$program" "$@"',
   make: `PATH=\${PATH#*:} exec make --dry-run --directory='${repositoryRoot}' "$@" >/dev/null`,
 };
 /** Ports that pages name: of the controller, and of nodes. */
