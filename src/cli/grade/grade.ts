@@ -39,7 +39,9 @@ export interface GradeOptions {
 export async function grade(options: GradeOptions): Promise<ExitStatus> {
   const paths = options.paths.length > 0 ? options.paths : [relativeToCwd(EXAMPLES_FOLDER)];
   const testcases = loadTestcases(paths, CLASSIC_EXTENSIONS, { protocol: options.protocol });
-  const ungraded = testcases.find(({ build, seed }) => build(seed).grading === undefined);
+  const ungraded = testcases.find(
+    ({ kind, build, seed }) => kind !== 'classic' && build(seed).grading === undefined,
+  );
   if (ungraded !== undefined)
     throw badUsage(`${ungraded.file} has no points; to run it under many seeds, use sweep`);
   const paint = await choosePaint(options.color);
