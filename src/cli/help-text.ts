@@ -40,7 +40,11 @@ export function insertFirstCommands(page: string, program: string): string {
   const lines = explained.every((line) => line.length <= HELP_COLUMNS)
     ? explained
     : FIRST_COMMANDS.map(([args]) => `  ${program} ${args}`);
-  return page.replace(/\n+Examples:\n.*/s, '').replace('\n', () => `\n${lines.join('\n')}\n`);
+  // The page must fit one screen, so the positional and the flags form one paragraph.
+  return page
+    .replace(/\n+Examples:\n.*/s, '')
+    .replace('\n\nOptions:', '\nOptions:')
+    .replace('\n', () => `\n${lines.join('\n')}\n`);
 }
 
 /** Formats the top of a command's page. */
