@@ -1,4 +1,5 @@
 title: All nodes notice a crash
+source: docs/guide/experiments.md
 why: >-
   With --set detector=swim, this is plain SWIM with a fixed suspicion timeout. Unlike in a classic testcase, its rounds
   are long enough for the indirect probes to return.

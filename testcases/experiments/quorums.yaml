@@ -1,4 +1,5 @@
 title: Clients read and write over a network with uneven delays
+source: docs/guide/experiments.md
 why: A write reaches some replicas much later than others, so a small quorum is fast, and its reads can be stale.
 profile: classic
 cluster: { nodes: 5 }

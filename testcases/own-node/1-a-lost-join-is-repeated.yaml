@@ -1,4 +1,5 @@
 title: A node joins although its first messages are lost, and joins again after a partition
+source: docs/guide/own-node.md
 why: >-
   Node 7 is cut off when it starts, so it must contact the introducer more than once. Later, node 4 is cut off for so
   long that both sides remove each other. They only meet again if a node keeps contacting removed members.

@@ -1,4 +1,5 @@
 title: A read returns the newest value of its quorum
+source: docs/guide/own-node.md
 why: >-
   One replica is cut off during a write, and is back just in time for a read. The replies then differ, and neither
   the first nor the last of them need be the newest.

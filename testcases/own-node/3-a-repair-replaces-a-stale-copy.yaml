@@ -1,4 +1,5 @@
 title: A repair replaces a stale copy, and never a newer one
+source: docs/guide/own-node.md
 why: >-
   One replica misses an update, and another one crashes. The survivors both have the key, so stabilization must
   compare their versions.

@@ -1,4 +1,5 @@
 title: Keys move to new nodes, and leave the old ones
+source: docs/guide/own-node.md
 why: >-
   Three nodes hold all keys when seven more join. A node that is no longer a replica must hand its copy over and then
   drop it, since it will not get later updates.

@@ -1,4 +1,5 @@
 title: A deleted key stays deleted
+source: docs/guide/own-node.md
 why: >-
   One replica misses a delete, and another one crashes. Unless the delete has left a tombstone, stabilization copies
   the old value back.

@@ -1,4 +1,5 @@
 title: The replicas agree after concurrent writes
+source: docs/guide/own-node.md
 why: >-
   Three updates of a key begin in the same tick, while messages are duplicated and reordered. Any of them may win, but
   it must win on all replicas. A vote that arrives twice must count once.
