@@ -158,6 +158,7 @@ inBrowser(
     t.regex(await page.getByRole('alert').innerText(), /tick 100.*node\.ts:\d+/);
     writeFileSync(file, editReference([['stabilizer.tick();', '']]));
     await page.reload();
+    await page.locator('[data-tab="story"]').click();
     t.regex(await page.locator('[data-facts]').innerText(), /NOT restored/);
     t.deepEqual(complaints, []);
     await page.close();

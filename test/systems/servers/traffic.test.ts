@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
 import { addToList } from '../../../src/check/collections.ts';
 import { loadTestcase } from '../../../src/runner/open/load.ts';
-import { runAndJudge } from '../../../src/runner/run/judge-run.ts';
+import { playRun } from '../../../src/runner/run/judge-run.ts';
 import type { SocketEvent } from '../../../src/sim/trace/socket-event.ts';
 import type { Exchange } from '../../../src/sim/traffic/exchange.ts';
 import { load } from '../../runner/explain/traffic/tell.ts';
@@ -47,15 +47,15 @@ async function checkSteps(
       addToList(connections, event.connection, [event.side, event.bytes]);
   };
   const printed: string[] = [];
-  const { judged } = await runInMacrotask(() =>
-    runAndJudge(
-      loadTestcase(file).build(1),
-      (event) =>
+  const { outcome } = await runInMacrotask(() =>
+    playRun(loadTestcase(file).build(1), {
+      onEvent: (event) =>
         event.kind === 'noted' && event.node === 2 && 'text' in event.note && printed.push(event.note.text),
-      { record, findsOrigins: false },
-    ),
+      sockets: { record, findsOrigins: false },
+    }),
   );
-  t.is(judged.met, 'yes', printed.join('\n'));
+  if (outcome instanceof Error) throw outcome;
+  t.is(outcome.judged.met, 'yes', printed.join('\n'));
   const exchanges = [...connections.values()].flatMap(decode);
   t.deepEqual(
     exchanges.filter(({ role }) => role !== 'setup' && role !== 'prepare').map(describe),
