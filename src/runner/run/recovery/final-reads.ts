@@ -51,6 +51,8 @@ const SAMPLED_KEYS = 4;
 /** A pass leaves out a host that has refused this many reads and served none, or none for this many timeouts. */
 const MAX_REFUSALS = 16;
 const MAX_SILENT_TIMEOUTS = 2;
+/** The time that the built-in store gets to finish a write on all its replicas. */
+const SETTLE_TICKS = 500;
 
 export class FinalReads {
   readonly #scenario: Scenario;
@@ -143,6 +145,7 @@ export class FinalReads {
       yield* sleep(this.#queue, WRITE_RETRY_TICKS);
     // A process that has been restarted just now may yet stay up.
     if (this.#awaitsHost) yield* sleep(this.#queue, STEADY_MS);
+    if (this.#haveReadsWritten()) yield* sleep(this.#queue, SETTLE_TICKS);
     this.#recorder.recordRare({
       kind: 'recovery-ended',
       tick: world.now,
@@ -151,6 +154,17 @@ export class FinalReads {
       ...(this.#sampledKeys.size > 0 && { sampledKeys: [...this.#sampledKeys] }),
     });
     this.#state = 'over';
+  }
+
+  /** A reading transaction of the built-in store may lock keys, and releases them only after its reply. */
+  #haveReadsWritten(): boolean {
+    const start = this.#trace.readPasses[0]?.position ?? Infinity;
+    return (
+      this.#scenario.protocol === undefined &&
+      [...this.#trace.requests.values()].some(({ requested }) =>
+        requested.some(({ position, event }) => position > start && event.operation.kind !== 'read'),
+      )
+    );
   }
 
   /** A process whose restarts have become rare gets one near the end of the time for recovery. */
