@@ -14,6 +14,7 @@ import type { Undecided } from '../verdict.ts';
 import { broken, holds, undecided, type Verdict, vacuous } from '../verdict.ts';
 import type { Access } from './accesses.ts';
 import { listDenyingHosts, withoutHosts } from './hosts.ts';
+import { findMissedWrite } from './missed-write.ts';
 import { disagree, isDemanded, type KeyReadBack } from './read-back.ts';
 
 /** A run whose final reads are complete. */
@@ -135,7 +136,7 @@ function compareReads({
   const hosts = `${hostCount < targetCount ? `${hostCount} of ` : ''}${formatCount(targetCount, 'host')}`;
   const seen = `${formatCount(served.length, 'key')}${hostCount === 0 ? '' : `, served by ${hosts}`}`;
   const diverged = served.filter(({ reads }) => disagree(reads));
-  const [first] = diverged;
+  const first = chooseEarliest(diverged, accesses);
   const unsettled = served.find(({ latestReads }) => disagree(latestReads));
   if (first === undefined && unsettled !== undefined) {
     const found = formatReads(unsettled.latestReads, wording);
@@ -156,9 +157,25 @@ function compareReads({
       : `. No read at ${joinWithOr(empty.map(wording.name))} has found any value, so check that the workload does not take an error for a missing key`;
   const why = `the hosts still disagree on ${first.key}: ${formatReads(first.reads, wording)}${more}${hint}`;
   return {
-    verdict: failWith('the hosts disagree', why, [...first.acknowledged.slice(-1), ...first.reads]),
+    verdict: failWith('the hosts disagree', why, [...first.writes, ...first.reads]),
     seen,
   };
+}
+
+/** Later differences may only follow from the earliest missed write. A deletion comes last, since it has no value to follow. */
+function chooseEarliest(
+  diverged: readonly KeyReadBack[],
+  accesses: readonly Access[],
+): (KeyReadBack & { readonly writes: readonly Access[] }) | undefined {
+  if (diverged.length === 0) return undefined;
+  const byKey = groupBy(accesses, ({ key }) => key);
+  return diverged
+    .map((key) => {
+      const { write } = findMissedWrite(byKey.get(key.key) ?? [], key.reads) ?? {};
+      const position = write?.value ? write.call.position : Number.MAX_SAFE_INTEGER;
+      return { ...key, position, writes: write ? [write] : key.acknowledged.slice(-1) };
+    })
+    .sort((a, b) => a.position - b.position)[0];
 }
 
 export function failWith(

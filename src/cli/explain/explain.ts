@@ -24,7 +24,7 @@ import { formatOdds } from '../../runner/report/terminal/odds.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { formatMissedPoints } from '../../runner/report/terminal/points.ts';
 import { formatHeadline } from '../../runner/report/terminal/run.ts';
-import { formatStory } from '../../runner/report/terminal/story.ts';
+import { formatFileCalls, formatStory } from '../../runner/report/terminal/story.ts';
 import { formatLabeledRows } from '../../runner/report/terminal/table.ts';
 import { createWording } from '../../runner/run/create-wording.ts';
 import type { JudgedRow } from '../../runner/run/judge.ts';
@@ -249,7 +249,7 @@ function printExplanation(
 ): { readonly story: Story; readonly estimate: OddsEstimate | undefined } {
   const story = explainFailure(recording, checkerResult, witness);
   const wording = createWording(recording.scenario);
-  out.lines(formatStory(story, paint, wording));
+  out.lines([...formatStory(story, paint, wording), ...formatFileCalls(story, paint)]);
   printStacks(file, recording.scenario, story, paint);
   const runsExternalPrograms = runsMaelstrom(recording.scenario) || runsServices(recording.scenario);
   const { futureCount, remark } = planFutures(

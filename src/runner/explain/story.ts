@@ -29,7 +29,9 @@ import { draftEarlierCrashLines, draftFaultLines, formatActiveFaults } from './s
 import { composeLines, type LineDraft, type StoryLine } from './steps/line.ts';
 import { describeTraffic } from './traffic/describe-traffic.ts';
 import { type TrafficStory, tellTraffic, toStoryLines } from './traffic/traffic-story.ts';
+import { chooseCrashes } from './trail/choose-crashes.ts';
 import { isOfCluster, tellCluster } from './trail/tell-cluster.ts';
+import { type FileCallTable, tellFileCalls } from './trail/tell-file-calls.ts';
 import { WriterIndex } from './writer-index.ts';
 
 /** A step-by-step explanation of one failure, as shown by `explain`, the HTML report and the dashboard. */
@@ -52,6 +54,8 @@ export interface Story {
   readonly slice: readonly number[];
   /** For services, the same steps by request. Its text is the users' own, and names hosts as they do. */
   readonly traffic?: TrafficStory;
+  /** For a cluster, what its crashes have made of the last calls on files. */
+  readonly fileCalls?: readonly FileCallTable[];
 }
 
 /**
@@ -75,7 +79,11 @@ type Steps = Omit<Story, 'checker' | 'meaning' | 'isExpected' | 'why'>;
 function tellByTrail(recording: Recording, { checker }: JudgedRow, witness: TraceWitness): Steps {
   const lines = tellCluster(recording, checker, witness);
   const slice = lines.map(({ eventIndex }) => eventIndex);
-  return { conditions: [], lines, from: lines[0]?.tick ?? 0, to: lines.at(-1)?.tick ?? 0, slice };
+  const fileCalls = tellFileCalls(
+    chooseCrashes(recording, checker, witness),
+    createWording(recording.scenario),
+  );
+  return { conditions: [], lines, from: lines[0]?.tick ?? 0, to: lines.at(-1)?.tick ?? 0, slice, fileCalls };
 }
 
 /** Tells what services did in requests and statements. A failure of scripted requests is told by its operations. */

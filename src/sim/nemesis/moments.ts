@@ -113,6 +113,7 @@ export class MomentWatch {
     const { host, kind } = event;
     // Another observer may ask for more events, which must not change the run.
     if (this.#tick === 0 || ('change' in event && event.change === UNLOGGED_CHANGE)) return;
+    if (kind === 'create') return;
     if (event.kind === 'write') this.#addWrite(toShape(event.path), event.offset, event.bytes.length);
     if ('path' in event) this.#lastPaths.set(host, event.path);
     if (kind === 'write' || kind === 'power-failure' || kind === 'durable') return;

@@ -18,11 +18,13 @@ export type DiskFact =
           /** One Latin-1 character per byte. */
           readonly bytes: string;
           readonly isShort?: boolean | undefined;
+          readonly oldSize?: number | undefined;
         }
       | { readonly kind: 'resize'; readonly size: number }
       /** `path` is the new name. */
-      | { readonly kind: 'rename' }
+      | { readonly kind: 'rename'; readonly oldPath?: string | undefined }
       | { readonly kind: 'unlink' }
+      | { readonly kind: 'create' }
     ))
   /** The program asks for a sync of these changes. The kernel also writes changes back without one. */
   | { readonly kind: 'sync'; readonly changes: readonly number[] }
@@ -92,9 +94,18 @@ const UNDONE_WORDS = {
 
 /** Formats a loss such as `4 kB of data/log`. */
 export function formatDroppedFile({ path, byteCount, undone }: DroppedFile): string {
-  const size = byteCount < 1000 ? formatCount(byteCount, 'byte') : `${Math.round(byteCount / 1000)} kB`;
+  const size = formatByteCount(byteCount);
   if (undone === undefined || (undone === 'resize' && byteCount > 0)) return `${size} of ${path}`;
   return `${UNDONE_WORDS[undone]} ${path}${byteCount > 0 ? ` (${size})` : ''}`;
+}
+
+export function formatByteCount(count: number): string {
+  return count < 1000 ? formatCount(count, 'byte') : `${Math.round(count / 1000)} kB`;
+}
+
+/** Whether an append looks like a message for people, which has the time of day near its start. */
+export function isLogMessage(path: string, start: string): boolean {
+  return /log/i.test(path) && /\d:\d\d:\d\d/.test(start.slice(0, 63));
 }
 
 /** Every JVM keeps its counters in such a file, which holds nothing of the program. */

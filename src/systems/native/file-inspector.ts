@@ -31,6 +31,14 @@ export class RealFileInspector implements FileInspector<FileChange> {
     if (!this.#paths.has(inode)) this.#scan(folder.path, '');
     const path = this.#paths.get(inode) ?? 'a deleted file';
     this.#paths.set(inode, path);
+    return this.#shorten(path);
+  }
+
+  getOldPath(change: FileChange): string | undefined {
+    return changesContent(change) ? undefined : this.#shorten(Buffer.from(change.path, 'latin1').toString());
+  }
+
+  #shorten(path: string): string {
     return path.startsWith(`${this.#workingFolder}/`) ? path.slice(this.#workingFolder.length + 1) : path;
   }
 

@@ -20,7 +20,7 @@ const view = new ClusterView(props.run, props.cluster);
 const { moment } = view;
 const faults = props.cluster.periods.map(({ from, text }) => ({ tick: from, text }));
 const hasStory = props.run.evidence.length > 0;
-const tab = ref<'story' | 'faults' | 'about'>(hasStory ? 'story' : 'about');
+const tab = ref<'story' | 'files' | 'faults' | 'about'>(hasStory ? 'story' : 'about');
 
 function showWrite(): void {
   const ticks = props.cluster.trail.map(
@@ -39,6 +39,7 @@ function showWrite(): void {
       <section class="panel" aria-label="Explanation">
         <div class="toolbar small">
           <button v-if="hasStory" type="button" :aria-pressed="tab === 'story'" @click="tab = 'story'">Failure</button>
+          <button v-if="run.fileCalls?.length" type="button" :aria-pressed="tab === 'files'" @click="tab = 'files'">Files</button>
           <button type="button" :aria-pressed="tab === 'faults'" @click="tab = 'faults'">Faults</button>
           <button type="button" :aria-pressed="tab === 'about'" @click="tab = 'about'">About the run</button>
           <span class="gap"></span>
@@ -48,6 +49,14 @@ function showWrite(): void {
           <button type="button" aria-label="Zoom out" @click="view.zoom(2)">−</button>
         </div>
         <div v-if="tab === 'about'" class="detail small" tabindex="0" data-detail><slot></slot></div>
+        <div v-else-if="tab === 'files'" class="detail small" tabindex="0" data-files>
+          <table v-for="{ title, rows } in run.fileCalls" :key="title">
+            <caption><LegibleText :text="title" /></caption>
+            <tbody>
+              <tr v-for="(row, index) in rows" :key="index"><td v-for="(text, column) in row" :key="column"><LegibleText :text="text" /></td></tr>
+            </tbody>
+          </table>
+        </div>
         <ol v-else class="small" data-story>
           <li v-for="({ tick, text }, index) in tab === 'story' ? run.evidence : faults" :key="index">
             <button type="button" :aria-current="tick === moment || undefined" @click="view.select(tick)">
@@ -64,6 +73,8 @@ function showWrite(): void {
 <style scoped>
 .services .headline h1 { font-size: 1.2rem; }
 .gap { flex: 1; }
+caption { padding: 0.3rem 0; font-weight: 600; text-align: left; }
+td { padding: 0.1rem 1rem 0.1rem 0; vertical-align: top; }
 ol { margin: 0; padding: 0.3rem; overflow: auto; list-style: none; }
 li button { display: grid; grid-template-columns: 4.8rem 1fr; align-items: baseline; width: 100%; min-height: 24px; padding: 0.15rem 0.4rem; border: 0; background: none; text-align: left; white-space: normal; overflow-wrap: anywhere; }
 li button:is(:hover, [aria-current]) { background: var(--raised); }

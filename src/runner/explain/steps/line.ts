@@ -37,6 +37,7 @@ export interface Stop {
     | 'hang'
     | 'refusal'
     | 'read'
+    | 'receipt'
     | 'stall'
     | undefined;
 }

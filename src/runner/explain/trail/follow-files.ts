@@ -57,6 +57,7 @@ class HostCopies {
   }
 
   add(event: DiskEvent): readonly Fate[] {
+    if (event.kind === 'create') return [];
     if (event.kind === 'power-failure') return this.#losePower(event);
     if (event.kind === 'sync' || event.kind === 'durable')
       return this.#listUnsynced()

@@ -4,6 +4,7 @@ import { must } from '../../../base/lib/assert.ts';
 import { writtenValue } from '../../../base/model/operation.ts';
 import type { PacketMessage } from '../../../sim/kernel/kernel.ts';
 import type { Packet } from '../../../sim/kernel/segment.ts';
+import { listFaultPeriods } from '../../../sim/trace/fault-periods.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import type { Stop } from '../steps/line.ts';
 import type { Place, Sighting, WatchedRun } from './sighting.ts';
@@ -63,6 +64,7 @@ function followStreams({ sockets = [] }: WatchedRun, pattern: RegExp): readonly 
 function followDatagrams({ events, scenario }: WatchedRun, pattern: RegExp): readonly Sending[] {
   const sendings = new Map<Packet, Sending>();
   const toHost = (node: number): number => hostNumber(node, scenario.hosts.length);
+  const stops = listFaultPeriods(events, toHost).filter(({ kind }) => kind === 'stopped');
   for (const [eventIndex, event] of events.entries()) {
     if (event.kind !== 'sent' && event.kind !== 'received') continue;
     const { packet } = event.message as PacketMessage;
@@ -71,7 +73,13 @@ function followDatagrams({ events, scenario }: WatchedRun, pattern: RegExp): rea
     const sending = sendings.get(packet);
     if (event.kind === 'sent')
       sendings.set(packet, { kind: 'sent', ...place, host: toHost(event.node), to: toHost(event.to) });
-    else if (sending !== undefined) sendings.set(packet, { received: place, ...sending });
+    else if (sending !== undefined && sending.received === undefined) {
+      const isUnread = stops.some(
+        ({ host, from, to }) =>
+          host === sending.to && from.eventIndex < eventIndex && eventIndex < (to?.eventIndex ?? Infinity),
+      );
+      sendings.set(packet, { ...sending, received: place, ...(isUnread && { isUnread }) });
+    }
   }
   return [...sendings.values()];
 }

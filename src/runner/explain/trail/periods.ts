@@ -4,6 +4,7 @@ import { must } from '../../../base/lib/assert.ts';
 import { groupBy } from '../../../check/collections.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { type Fault, listFaultPeriods } from '../../../sim/trace/fault-periods.ts';
+import { sanitize } from '../../../sim/trace/format/name.ts';
 import type { Wording } from '../../../sim/trace/format/wording.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import { createWording } from '../../run/create-wording.ts';
@@ -43,12 +44,17 @@ export function listPeriods({ events, scenario }: WatchedRun): readonly Period[]
   const readyTick = events.find(endsSetUp)?.tick ?? 0;
   /** By the index of the event that ends the halt. */
   const halts = new Map<number | undefined, CrashPointEvent>();
+  const hitTicks = new Set(
+    faults.flatMap(({ kind, from }) => (['down', 'stopped', 'paused'].includes(kind) ? from.tick : [])),
+  );
   const periods = faults.flatMap((fault): readonly Period[] => {
     const { host, from, to, cause } = fault;
     if (cause.kind === 'crash-point-reached') {
       halts.set(to?.eventIndex, cause);
       return [];
     }
+    // An aimed fault that hits a process is told by its effect.
+    if (fault.kind === 'aimed' && hitTicks.has(from.tick)) return [];
     const halt = halts.get(from.eventIndex);
     const fields = describeCondition(fault, scenario, wording, readyTick);
     return fields
@@ -77,6 +83,11 @@ export function listPeriods({ events, scenario }: WatchedRun): readonly Period[]
     periods.push({ condition: 'leading', hosts: [host], from, to: end?.from });
   }
   return periods.sort(byStart);
+}
+
+/** Whether the hosts have lost their memory. */
+export function isStop({ condition }: Period): boolean {
+  return condition === 'crashed' || condition === 'stopped';
 }
 
 const byStart = (a: { from: Place }, b: { from: Place }): number => a.from.eventIndex - b.from.eventIndex;
@@ -115,9 +126,12 @@ function describeCondition(
       };
     case 'loss':
       return { condition: 'impaired', text: 'packets are lost on all links' };
-    // What these bring about is a fault of its own.
-    case 'signal':
     case 'aimed':
+      return cause.note.kind === 'fault-hit'
+        ? { condition: 'impaired', hosts: [], text: sanitize(cause.note.text) }
+        : undefined;
+    // What it brings about is a fault of its own.
+    case 'signal':
       return undefined;
   }
 }

@@ -18,7 +18,13 @@ export type Sighting = Place & {
   /** The call by which the host has done it, if there is one. */
   readonly call?: SystemCall | undefined;
 } /** `received` is absent if the other process has never read this message. */ & (
-    | { readonly kind: 'sent'; readonly to: number; readonly received?: Place }
+    | {
+        readonly kind: 'sent';
+        readonly to: number;
+        readonly received?: Place;
+        /** Set for a datagram that has reached a host whose process was down. The keys of failures count that host as a holder. */
+        readonly isUnread?: true;
+      }
     /** `copy` is the same for the sightings in one file of a host, even if the file is renamed. */
     | { readonly kind: FileFate; readonly path: string; readonly copy: number; readonly isShort?: true }
   );

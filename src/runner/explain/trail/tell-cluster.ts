@@ -16,10 +16,12 @@ import type { Stop, StoryLine } from '../steps/line.ts';
 import { locateEvent } from './accesses.ts';
 import { chooseOutput } from './choose-output.ts';
 import { tellDelays } from './delays.ts';
+import { findDisagreement } from './disagreement.ts';
 import { findReplyStop } from './follow-messages.ts';
 import { joinPeriods, listPeriods, type Period } from './periods.ts';
 import type { Place, WatchedRun } from './sighting.ts';
 import { isRemoval } from './sighting.ts';
+import { tellConclusion, withRolesOf } from './tell-disagreement.ts';
 import { tellFault } from './tell-fault.ts';
 import { type DraftStory, tellOutage } from './tell-outage.ts';
 import { describeReach, isGone, type RankedStep, tellSightings } from './tell-trail.ts';
@@ -51,7 +53,9 @@ export function isOfCluster({ workload }: Scenario, { checker, witness }: Judged
 export function tellCluster(run: WatchedRun, checker: string, witness: TraceWitness): readonly StoryLine[] {
   const isOutage = checker === 'recovery' || checker === 'no-panic';
   const { faults, ...draft } = (isOutage && tellOutage(run, checker, witness)) || tellValue(run, witness);
+  const disagreement = checker === 'convergence' ? findDisagreement(run, witness) : undefined;
   const steps = [...draft.steps, ...tellDelays(run, witness.events)];
+  if (disagreement) steps.push(tellConclusion(run, witness, disagreement));
   let room = MAX_LINES;
   const kept = new Set(
     steps
@@ -69,6 +73,7 @@ export function tellCluster(run: WatchedRun, checker: string, witness: TraceWitn
   }));
   return [...steps.filter((step) => kept.has(step)), ...gap]
     .sort((a, b) => a.tick - b.tick || a.eventIndex - b.eventIndex)
+    .map((step) => (disagreement && step !== steps.at(-1) ? withRolesOf(disagreement.host, step) : step))
     .map(({ rank, ...step }) => ({ ...step, weight: rank === 0 ? 'strong' : 'plain' }));
 }
 

@@ -1,11 +1,13 @@
-/** Tells the first exit of a process that dies or does not start again, and what had happened to its files. */
+/** Tells the exit of a process that dies, or that keeps it from starting again, and what had happened to its files. */
 
-import { markStackNoise } from '../../../base/lib/error-cause.ts';
+import { findLastError, markStackNoise } from '../../../base/lib/error-cause.ts';
 import { toPlainText } from '../../../base/lib/terminal-codes.ts';
+import { maskVaryingWords } from '../../../base/lib/varying-words.ts';
 import { formatCount } from '../../../base/lib/words.ts';
 import { chooseLastLines } from '../../../check/trace/process-failure.ts';
+import type { EventOf } from '../../../check/trace/trace-index.ts';
 import { isRuntimeFile } from '../../../sim/trace/disk-event.ts';
-import type { RareEvent } from '../../../sim/trace/event.ts';
+import { findServer, type RareEvent } from '../../../sim/trace/event.ts';
 import { sanitize, shorten } from '../../../sim/trace/format/name.ts';
 import { formatLogLine } from '../../../sim/trace/process-note.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
@@ -13,9 +15,9 @@ import { STEADY_MS } from '../../../systems/services/restart-timer.ts';
 import { createWording } from '../../run/create-wording.ts';
 import { describeEvent } from '../../run/trace.ts';
 import type { Stop } from '../steps/line.ts';
-import { locateEvent } from './accesses.ts';
+import { listRunAccesses, locateEvent } from './accesses.ts';
 import { findCall } from './follow-files.ts';
-import { listPeriods, type Period } from './periods.ts';
+import { isStop, listPeriods, type Period } from './periods.ts';
 import type { Place, WatchedRun } from './sighting.ts';
 import type { RankedStep } from './tell-trail.ts';
 
@@ -40,12 +42,10 @@ const CHANGE_WORDS = {
 export function tellDeath(run: WatchedRun, host: number, panic: RareEvent | undefined): Death {
   const { events, scenario } = run;
   const wording = createWording(scenario);
-  const outages = listPeriods(run).filter(
-    ({ condition, hosts }) => (condition === 'crashed' || condition === 'stopped') && hosts.includes(host),
-  );
+  const outages = listPeriods(run).filter((period) => isStop(period) && period.hosts.includes(host));
   const exits = panic
     ? outages.filter((one) => isOwnExit(run, one) && one.from.tick >= panic.tick).slice(0, 1)
-    : listLastExits(run, outages);
+    : withoutHarmlessExits(run, host, outages, listLastExits(run, outages));
   const [exit] = exits;
   const to = exit?.from ?? { tick: events.at(-1)?.tick ?? 0, eventIndex: events.length - 1 };
   const earlier = outages.filter(({ from }) => from.eventIndex < to.eventIndex);
@@ -59,13 +59,7 @@ export function tellDeath(run: WatchedRun, host: number, panic: RareEvent | unde
     ? [...new Set([damage, fault, last])].filter((period) => period !== undefined)
     : [];
 
-  const log = events
-    .slice((last?.from.eventIndex ?? -1) + 1, to.eventIndex + 1)
-    .filter((event) => event.kind === 'noted')
-    .filter(
-      ({ node, note }) =>
-        hostNumber(node, scenario.hosts.length) === host && formatLogLine(note) !== undefined,
-    );
+  const log = listLog(run, host, last, to);
   const isNoise = markStackNoise(log.map(({ note }) => (note.kind === 'said' ? note.text : note.kind)));
   const telling = log.filter((_, index) => !isNoise[index]);
   const steps = chooseLastLines(telling).map((event): RankedStep => {
@@ -121,6 +115,48 @@ function listLastExits(run: WatchedRun, outages: readonly Period[]): readonly Pe
   return exits.length > 0 ? exits : outages.slice(-1).filter((period) => isOwnExit(run, period));
 }
 
+/**
+ * An exit did not keep the host down if the host has served since, until a fault stopped it, or if the last starts all
+ * fail with another error.
+ */
+function withoutHarmlessExits(
+  run: WatchedRun,
+  host: number,
+  outages: readonly Period[],
+  exits: readonly Period[],
+): readonly Period[] {
+  const findError = (exit: Period): string => {
+    const log = listLog(run, host, outages[outages.indexOf(exit) - 1], exit.from);
+    return maskVaryingWords(
+      findLastError(log.flatMap(({ note }) => (note.kind === 'said' ? note.text : []))) ?? '',
+    );
+  };
+  const servedTick =
+    listRunAccesses(run).findLast(({ outcome, end }) => outcome === 'ok' && findServer(end?.event) === host)
+      ?.call.event.tick ?? 0;
+  const next = outages.find(({ from }) => from.tick >= servedTick);
+  const later = exits.filter(({ from }) => !next || isOwnExit(run, next) || from.tick >= servedTick);
+  const errors = later.map(findError);
+  const alike = later.slice(errors.findLastIndex((error) => error !== errors.at(-1)) + 1);
+  return alike.length > 1 ? alike : later.length > 0 ? later : exits;
+}
+
+/** Returns what a host has logged since an outage began. */
+function listLog(
+  { events, scenario }: WatchedRun,
+  host: number,
+  since: Period | undefined,
+  to: Place,
+): readonly EventOf<'noted'>[] {
+  return events
+    .slice((since?.from.eventIndex ?? -1) + 1, to.eventIndex + 1)
+    .filter((event) => event.kind === 'noted')
+    .filter(
+      ({ node, note }) =>
+        hostNumber(node, scenario.hosts.length) === host && formatLogLine(note) !== undefined,
+    );
+}
+
 function listDamagedPaths({ disks = [] }: WatchedRun, host: number, { tick }: Place): readonly string[] {
   return disks
     .flatMap((event) =>
@@ -134,6 +170,7 @@ function tellLastChange(run: WatchedRun, host: number, fault: Place): readonly R
   const damaged = listDamagedPaths(run, host, fault);
   const change = run.disks
     ?.filter((event) => 'change' in event)
+    .filter((event) => event.kind !== 'create')
     .findLast(
       (event) =>
         event.host === host &&

@@ -52,7 +52,7 @@ export function tellSightings(
     const { host, tick, call } = sighting;
     const stop: Stop = { host, tick, call, role: roles.get(sighting) };
     if (sighting.kind === 'sent') {
-      const { to, received } = sighting;
+      const [to, received] = [sighting.to, sighting.isUnread ? undefined : sighting.received];
       if (isClient(to) || told.has(`received,${to}`)) return [];
       const from = isClient(host) ? 'the client' : name(host);
       const drafts: Draft[] = [];

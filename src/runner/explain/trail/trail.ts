@@ -1,6 +1,7 @@
 /** Chooses the write that a failure is about, and follows its value. */
 
 import { writtenValue } from '../../../base/model/operation.ts';
+import { groupBy } from '../../../check/collections.ts';
 import type { Access } from '../../../check/recovery/accesses.ts';
 import { getReadValue } from '../../../check/trace/trace-index.ts';
 import type { TraceWitness } from '../../../check/trace/witness.ts';
@@ -9,7 +10,7 @@ import { createPattern } from '../../../sim/traffic/value-pattern.ts';
 import { listRunAccesses, locateEvent } from './accesses.ts';
 import { followFiles } from './follow-files.ts';
 import { findReplyStop, followMessages } from './follow-messages.ts';
-import type { Place, Sighting, WatchedRun } from './sighting.ts';
+import { isRemoval, type Place, type Sighting, type WatchedRun } from './sighting.ts';
 import { createElementPattern } from './value-search.ts';
 
 /** An operation that helps to prove a failure. */
@@ -28,6 +29,15 @@ export interface Trail {
 export function followValue(run: WatchedRun, value: string): readonly Sighting[] | undefined {
   const pattern = createPattern(value);
   return pattern && followPattern(run, pattern);
+}
+
+/** Follows the value or the element of a write, from its request on. */
+export function followWrite(run: WatchedRun, { kind, key, value, call }: Access): readonly Sighting[] {
+  const sightings =
+    kind === 'add'
+      ? followPattern(run, createElementPattern(key, `${value}`))
+      : followValue(run, value ?? '');
+  return (sightings ?? []).filter(({ tick }) => tick >= call.event.tick);
 }
 
 function followPattern(run: WatchedRun, pattern: RegExp): readonly Sighting[] {
@@ -52,9 +62,7 @@ export function findElementTrail(run: WatchedRun, { events }: TraceWitness): Tra
     );
   const add = accesses.find((access) => access.kind === 'add' && isMissed(access));
   if (add === undefined) return undefined;
-  const sightings = followPattern(run, createElementPattern(add.key, `${add.value}`)).filter(
-    ({ tick }) => tick >= add.call.event.tick && tick <= (events.at(-1)?.tick ?? 0),
-  );
+  const sightings = followWrite(run, add).filter(({ tick }) => tick <= (events.at(-1)?.tick ?? 0));
   return sightings.length === 0
     ? undefined
     : { write: { call: add.call.event, reply: add.end?.event }, sightings };
@@ -100,4 +108,21 @@ export function locateAcknowledgement(run: WatchedRun, reply: RareEvent): Place 
   return sent && sent.host === findServer(reply)
     ? { tick: sent.tick, eventIndex: sent.eventIndex + 1 }
     : received;
+}
+
+/** A power failure that undoes a rename leaves the file under its temporary name, and removing it there does no further harm. */
+export function withoutLeftovers(trail: Trail, ackIndex: number): Trail {
+  const inFiles = trail.sightings.filter((one) => one.kind !== 'sent');
+  const leftovers = [...groupBy(inFiles, ({ host, copy }) => `${host} ${copy}`).values()].flatMap((fates) => {
+    // The name that a file had at the acknowledgement is not temporary.
+    const live = fates.findLast(({ eventIndex }) => eventIndex < ackIndex);
+    return fates.filter(
+      (one, index) => fates[index - 1]?.kind === 'dropped' && isRemoval(one) && one.path !== live?.path,
+    );
+  });
+  const paths = new Set(leftovers.map(({ host, path }) => `${host} ${path}`));
+  const sightings = trail.sightings.filter(
+    (one) => one.kind === 'sent' || one.eventIndex < ackIndex || !paths.has(`${one.host} ${one.path}`),
+  );
+  return { ...trail, sightings };
 }

@@ -49,11 +49,17 @@ export function listCauses(table: StoreTable): readonly Cause[] {
     const more = others.length > 0 ? `; also (${others.join(', ')})` : '';
     const { decisive, details } = describeFailure(first, table);
     const advice = diagnosis?.id === 'memory' && failsStore(first) ? [MEMORY_ADVICE] : [];
+    const lostCalls = diagnosis?.lostCalls ? [diagnosis.lostCalls] : [];
     return {
       heading: HEADINGS[expected || diagnosis?.id === 'memory' ? 'limit' : kind],
       title: `(${number}) ${seenBefore === undefined ? '' : history}${summarizeCause(first)}${accepted ? ', accepted' : ''}`,
-      lines: [`seen in: ${places.join('; ')}`, ...new Set([...details, decisive]), ...advice],
-      briefLines: [`seen in: ${places.slice(0, MAX_NAMED_ROWS).join('; ')}${more}`, decisive, ...advice],
+      lines: [`seen in: ${places.join('; ')}`, ...new Set([...details, decisive]), ...lostCalls, ...advice],
+      briefLines: [
+        `seen in: ${places.slice(0, MAX_NAMED_ROWS).join('; ')}${more}`,
+        decisive,
+        ...lostCalls,
+        ...advice,
+      ],
       first,
       failures,
     };

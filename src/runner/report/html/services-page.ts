@@ -38,6 +38,9 @@ export function formatServicesPage(run: ServicesRun, frame: ReportFrame, parts: 
       ['ms', 'what'],
       run.cluster ? run.evidence.map(({ tick, text }) => [`${tick}`, text]) : [],
     ),
+    ...(run.fileCalls ?? []).flatMap(({ title, rows }) =>
+      formatTable(title, ['call', 'file', 'result'], rows),
+    ),
     ...formatOddsSection(frame),
     ...formatFooter(frame),
   ];
@@ -82,7 +85,7 @@ function formatTable(
     `<tr>${cells.map((cell) => `<${tag}>${escapeText(cell)}</${tag}>`).join('')}</tr>`;
   if (rows.length === 0) return [];
   return [
-    `<section><h2>${title}</h2><div class="table-scroller"><table>`,
+    `<section><h2>${escapeText(title)}</h2><div class="table-scroller"><table>`,
     `<thead>${formatRow('th', columns)}</thead><tbody>`,
     ...rows.map((cells) => formatRow('td', cells)),
     '</tbody></table></div></section>',

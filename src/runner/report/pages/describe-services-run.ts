@@ -87,6 +87,7 @@ export function describeServicesRun(recording: Recording, file: string, shown: S
     traffic,
     cluster,
     evidence: story?.lines.map(({ tick, text }) => ({ tick, text })) ?? [],
+    fileCalls: story?.fileCalls,
     excerpts: readSourceExcerpts(traffic, scenario.hosts, folder),
     ...createRemoval(listFaultActs(scenario)),
   };

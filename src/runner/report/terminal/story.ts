@@ -35,6 +35,17 @@ export function formatStory(story: Story, paint: Paint, wording: Wording): reado
   ];
 }
 
+export function formatFileCalls({ fileCalls = [] }: Story, paint: Paint): readonly string[] {
+  return fileCalls.flatMap(({ title, rows }) => {
+    const pad = (text: string, column: 0 | 1): string =>
+      text.padEnd(Math.max(...rows.map((row) => row[column].length)));
+    const lines = rows.map(([call, subject, fate]) =>
+      `${HANGING_INDENT}${pad(call, 0)}  ${pad(subject, 1)}  ${fate}`.trimEnd(),
+    );
+    return ['', INDENT + paint.strong(`${title}:`), ...lines];
+  });
+}
+
 /** Formats the steps of an explanation as a numbered list with aligned ticks. */
 export function formatSteps(steps: Story['lines'], paint: Paint, wording: Wording): readonly string[] {
   const numberWidth = `${steps.length}`.length;

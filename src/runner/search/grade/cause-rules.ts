@@ -1,5 +1,6 @@
 /** The causes that `grade` tells apart, and the rules that name them. */
 
+import type { Miss } from '../../explain/trail/disagreement.ts';
 import type { Loss } from './last-copy.ts';
 
 /** By the ID of the cause. The next grading reads these IDs from a file. */
@@ -12,6 +13,8 @@ export const SUMMARIES = {
   unreplicated: 'a write is acknowledged before a second host has it, and is then lost',
   unwritten: 'an acknowledged write is not seen in any file, and is lost when its hosts restart',
   unrestored: 'an acknowledged write reaches a file, but is missing after a restart',
+  'change-lost':
+    'an acknowledged write stays in a file, but a power failure loses another change that goes with it',
   stranded: 'an acknowledged write is missing, and a host that has it in a file does not start again',
   dropped: 'the hosts drop or overwrite an acknowledged write while they keep running',
   undeleted: 'a deleted key comes back',
@@ -23,6 +26,11 @@ export const SUMMARIES = {
   'clock-read': 'a wrong clock makes reads stale',
   'lost-disk-read': 'reads are stale after the loss of a disk',
   convergence: 'the hosts end up with different values, and nothing repairs that',
+  'convergence:unreceived': 'a host never receives a write, and nothing brings it up to date',
+  'convergence:unapplied': 'a host receives a write, but does not apply it',
+  'convergence:reordered':
+    'the hosts apply two writes of a key in different orders, and keep different values',
+  'convergence:lost': 'a host loses a write that it had, and does not get it back from the others',
 };
 
 export type CauseId = keyof typeof SUMMARIES;
@@ -36,6 +44,10 @@ export interface Evidence extends Loss {
   readonly isWiped?: boolean;
   /** Whether a disk was full during the write. */
   readonly wasFull?: boolean;
+  /** Names the calls on files that a power failure has lost, if the failure depends on them. */
+  readonly lostCalls?: string | undefined;
+  /** Why a host lacks a write that others have. */
+  readonly miss?: Miss['kind'] | undefined;
 }
 
 type Rule = readonly [cause: CauseId, applies: (evidence: Evidence) => boolean | undefined];
@@ -55,6 +67,7 @@ const RULES: Readonly<Record<string, readonly Rule[]>> = {
     ['full', ({ wasFull }) => wasFull],
     ['dropped', isDropped],
     ['removed', ({ files }) => files === 'removed'],
+    ['change-lost', ({ files, lostCalls }) => files === 'kept' && lostCalls !== undefined],
     ['unrestored', ({ files }) => files === 'kept'],
     ['unreplicated', ({ fate }) => fate === 'unreplicated' || fate === 'running-alone'],
     ['unwritten', ({ fate }) => fate === 'in-memory' || fate === 'some-in-memory'],
@@ -66,7 +79,13 @@ const RULES: Readonly<Record<string, readonly Rule[]>> = {
     ['lost-disk-read', ({ harm }) => harm === 'lost-disk'],
     ['register', () => true],
   ],
-  convergence: [['convergence', () => true]],
+  convergence: [
+    ['convergence:unreceived', ({ miss }) => miss === 'unreceived'],
+    ['convergence:unapplied', ({ miss }) => miss === 'unapplied'],
+    ['convergence:reordered', ({ miss }) => miss === 'reordered'],
+    ['convergence:lost', ({ miss }) => miss === 'lost'],
+    ['convergence', () => true],
+  ],
 };
 
 export function nameCause(checker: string, evidence: Evidence): CauseId | undefined {

@@ -9,7 +9,10 @@ import { hostNumber } from '../../../sim/world/node-ids.ts';
 import { ClusterWatch, isUsualError } from '../../baseline/cluster-watch.ts';
 import { identifyRow } from '../../explain/identity/failures.ts';
 import type { Observation } from '../../explain/observe-run.ts';
+import { chooseCrashes } from '../../explain/trail/choose-crashes.ts';
+import { findDisagreement } from '../../explain/trail/disagreement.ts';
 import { isOfCluster, tellCluster } from '../../explain/trail/tell-cluster.ts';
+import { formatLostCalls } from '../../explain/trail/tell-file-calls.ts';
 import { createWording } from '../../run/create-wording.ts';
 import type { JudgedRow } from '../../run/judged-row.ts';
 import { formatKey, shortenKey } from '../accepted/failure-key.ts';
@@ -18,7 +21,7 @@ import { type CauseId, type Evidence, nameCause, SUMMARIES } from './cause-rules
 import { examineLoss } from './last-copy.ts';
 import type { Diagnosis, RecordedFailure } from './run-failure.ts';
 
-const POWER_LOSSES: readonly CauseId[] = ['unsynced', 'partly-synced', 'file-lost'];
+const POWER_LOSSES: readonly CauseId[] = ['unsynced', 'partly-synced', 'file-lost', 'change-lost'];
 const MAX_STEPS = 5;
 
 /** Both save the runs that look for a decisive crash point. */
@@ -42,12 +45,16 @@ export function diagnose(
   const isLoss = checker === 'acknowledged-writes';
   const harm = findSoleHarm(run, faults);
   const loss = isLoss || (checker === 'register' && !harm) ? collectEvidence(run, witness, faults) : {};
-  const id = nameCause(checker, { ...loss, harm });
+  const miss = checker === 'convergence' ? findDisagreement(run, witness)?.miss.kind : undefined;
+  const crash = isOfCluster(scenario, row) && !harm ? chooseCrashes(run, checker, witness)[0] : undefined;
+  const lostCalls = crash && formatLostCalls(crash, createWording(scenario));
+  const evidence = { ...loss, harm, miss, lostCalls };
+  const id = nameCause(checker, evidence);
   if (id === 'stranded') return { id, summary: SUMMARIES[id], belongsTo: identifyRecovery(run) };
   const story = isOfCluster(scenario, row) && !witness.isOfBaseline ? tellCluster(run, checker, witness) : [];
   const strong = story.filter(({ weight }) => weight === 'strong');
-  // The text of a lost write already has its last read.
-  const steps = isLoss ? strong.slice(0, -1) : strong;
+  // The text of a lost write already has its last read, and the last step of a disagreement is its decisive one.
+  const steps = isLoss || miss ? strong.slice(0, -1) : strong;
   const causeId = id ?? identifyByKey(run, row);
   // Any crash loses such a write, and finding the decisive one takes several runs.
   const atPoint =
@@ -59,8 +66,9 @@ export function diagnose(
     id: causeId,
     ...(atPoint ? { summary: atPoint, generalSummary: summary } : { summary }),
     steps: steps.slice(-MAX_STEPS).map(({ tick, text }) => `${tick} ms: ${text}`),
-    decisiveStep: isLoss && !harm ? loss.step : undefined,
-    belongsTo: findWiderCause(checker, witness, { ...loss, harm }),
+    decisiveStep: isLoss && !harm ? loss.step : miss && strong.at(-1)?.text,
+    lostCalls,
+    belongsTo: findWiderCause(checker, witness, evidence),
     errors: witness.cause?.length || id === 'memory' ? [] : quoteErrors(run, witness, faults),
   };
 }
@@ -113,6 +121,8 @@ function findWiderCause(checker: string, { events }: TraceWitness, evidence: Evi
   const { harm, step, removalTick = Infinity, ...facts } = evidence;
   const powerLoss = POWER_LOSSES.find((id) => id === nameCause('acknowledged-writes', facts));
   if (harm === 'lost-disk') return powerLoss ? undefined : (nameCause(checker, facts) ?? checker);
+  // A store that misses such a write after a mere kill does not depend on the lost change.
+  if (nameCause(checker, evidence) === 'change-lost') return 'unrestored';
   // A loss shows only as a stale read if the final reads fail, or if the key is written again.
   return checker === 'register' && step && removalTick < (events.at(-1)?.tick ?? 0) ? powerLoss : undefined;
 }

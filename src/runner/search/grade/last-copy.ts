@@ -1,6 +1,5 @@
 /** Collects the facts of a lost write, and finds the step that has removed its last copy. */
 
-import { groupBy } from '../../../check/collections.ts';
 import type { TraceWitness } from '../../../check/trace/witness.ts';
 import { listServerHosts, listTargetHosts } from '../../../sim/scenario/scenario.ts';
 import { findServer } from '../../../sim/trace/event.ts';
@@ -10,7 +9,13 @@ import { type Fate, findFate } from '../../explain/identity/kind-of-loss.ts';
 import { listRunAccesses } from '../../explain/trail/accesses.ts';
 import { isRemoval, type Sighting, type WatchedRun } from '../../explain/trail/sighting.ts';
 import { listKeepers } from '../../explain/trail/tell-trail.ts';
-import { findTrail, listHolders, locateAcknowledgement, type Trail } from '../../explain/trail/trail.ts';
+import {
+  findTrail,
+  listHolders,
+  locateAcknowledgement,
+  type Trail,
+  withoutLeftovers,
+} from '../../explain/trail/trail.ts';
 import { createWording } from '../../run/create-wording.ts';
 
 export interface Loss {
@@ -48,23 +53,6 @@ export function examineLoss(run: WatchedRun, witness: TraceWitness, stops: reado
   const files = examineFiles(fate, copies, ackIndex);
   const step = (files === 'kept' ? tellKeepers : tellLastRemoval)(run, copies);
   return { fate, files, step, removalTick: copies.sightings.findLast(isRemoval)?.tick };
-}
-
-/** A power failure that undoes a rename leaves the file under its temporary name, and removing it there does no further harm. */
-function withoutLeftovers(trail: Trail, ackIndex: number): Trail {
-  const inFiles = trail.sightings.filter((one) => one.kind !== 'sent');
-  const leftovers = [...groupBy(inFiles, ({ host, copy }) => `${host} ${copy}`).values()].flatMap((fates) => {
-    // The name that a file had at the acknowledgement is not temporary.
-    const live = fates.findLast(({ eventIndex }) => eventIndex < ackIndex);
-    return fates.filter(
-      (one, index) => fates[index - 1]?.kind === 'dropped' && isRemoval(one) && one.path !== live?.path,
-    );
-  });
-  const paths = new Set(leftovers.map(({ host, path }) => `${host} ${path}`));
-  const sightings = trail.sightings.filter(
-    (one) => one.kind === 'sent' || one.eventIndex < ackIndex || !paths.has(`${one.host} ${one.path}`),
-  );
-  return { ...trail, sightings };
 }
 
 function listHosts(sightings: readonly Sighting[], ...kinds: readonly Sighting['kind'][]): readonly number[] {

@@ -18,8 +18,10 @@ export interface Diagnosis {
   readonly summary: string;
   /** Only if `summary` names a crash point. */
   readonly generalSummary?: string;
-  /** For a loss: what has removed the last copy. */
+  /** For a loss: what has removed the last copy. For a disagreement: which host lacks which write, and why. */
   readonly decisiveStep?: string | undefined;
+  /** The calls on files that the decisive power failure has lost. */
+  readonly lostCalls?: string | undefined;
   /** The cause that explains this failure as well, if the store has it: the same after a kill, or a host that does not start. */
   readonly belongsTo?: string | undefined;
   /** The main steps, and the store's own errors. */

@@ -9,6 +9,8 @@ import { getList, type Survivor } from './survivors.ts';
 export interface FileInspector<C extends Change> {
   /** Returns the path that the changed file has now, or last had. */
   getPath(change: C): string;
+  /** Returns the path that a file had before this rename. */
+  getOldPath?(rename: C): string | undefined;
   /** Returns what a write has just written, with one Latin-1 character per byte. */
   readBytes(write: C & Write): string;
   /** Returns the lines of the code that is running. */
@@ -92,11 +94,14 @@ export class DiskReporter<C extends Change> {
     switch (change.kind) {
       case 'write': {
         const bytes = this.#files.readBytes(change as C & Write);
-        return { kind: 'write', ...locate(), offset: change.offset, bytes, isShort: change.isShort };
+        const { offset, isShort, oldSize } = change;
+        return { kind: 'write', ...locate(), offset, bytes, isShort, oldSize };
       }
       case 'resize':
         return { kind: 'resize', ...locate(), size: change.size };
       case 'rename':
+        return { kind: 'rename', ...locate(), oldPath: this.#files.getOldPath?.(change) };
+      case 'create':
       case 'unlink':
         return { kind: change.kind, ...locate() };
       default:

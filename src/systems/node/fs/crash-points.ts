@@ -1,6 +1,7 @@
 /** Halts a simulated Node at a crash point. Its code is unwound by an error, and the kernel ignores what it still does. */
 import type { FileStep, ProcessPoints } from '../../../sim/kernel/crash-points.ts';
 import type { Write } from '../../../sim/kernel/disk/change.ts';
+import { isLogMessage } from '../../../sim/trace/disk-event.ts';
 import { WORKING_DIRECTORY } from './initial-files.ts';
 
 /** After so many errors the calls pretend to succeed, or code that retries for ever would never return. */
@@ -35,5 +36,5 @@ export function isMessage(
   { offset, oldSize, bytes }: Write & { readonly bytes: Buffer },
   path: string,
 ): boolean {
-  return offset === oldSize && /log/i.test(path) && /\d:\d\d:\d\d/.test(bytes.toString('latin1', 0, 63));
+  return offset === oldSize && isLogMessage(path, bytes.toString('latin1', 0, 63));
 }

@@ -59,10 +59,13 @@ export class HostFiles {
     this.tree = createInitialFiles(serviceFolder, (byteCount) => this.#checkLimits(byteCount, 0));
     for (const change of readChanges(kernel.disk.saved)) this.#apply(change);
     const observer = kernel.observer?.disks;
+    const shorten = (path: string): string => path.replace(`${WORKING_DIRECTORY}/`, '');
     const reporter =
       observer &&
       new DiskReporter<FileChange>(kernel, observer, {
-        getPath: ({ inode }) => this.#getPath(inode).replace(`${WORKING_DIRECTORY}/`, ''),
+        getPath: ({ inode }) => shorten(this.#getPath(inode)),
+        getOldPath: (change) =>
+          'name' in change ? shorten(posix.join(this.#getPath(change.folder), change.name)) : undefined,
         readBytes: ({ bytes }) => bytes.toString('latin1'),
         readStack: () => this.#process.origins && listLines(this.#process.origins.findOrigin()),
       });

@@ -1,6 +1,6 @@
 /** Small stores that speak lines over TCP, which is the cheapest way to simulate. */
 
-const SERVE = `
+export const SERVE = `
 const serve = (handle) => require('node:net').createServer((socket) => {
   socket.on('error', () => {}).on('data', async (line) => socket.write(await handle(...String(line).trim().split(' ')) + '\\n'));
 }).listen(80);`;

@@ -1,4 +1,5 @@
 import type { RunTraffic } from '../../../explain/traffic/run-traffic.ts';
+import type { FileCallTable } from '../../../explain/trail/tell-file-calls.ts';
 import type { JudgedRow } from '../../../run/judge.ts';
 import { VERDICT_NAMES, type Verdict } from '../../../run/verdict.ts';
 import type { Removal } from '../change.ts';
@@ -22,6 +23,7 @@ export interface ServicesRun {
   readonly cluster?: ClusterRun | undefined;
   /** The operations of a workload that prove the failure. Empty for any other failure. */
   readonly evidence: readonly { readonly tick: number; readonly text: string }[];
+  readonly fileCalls?: readonly FileCallTable[] | undefined;
   readonly excerpts: readonly SourceExcerpt[];
   /** The change that removes all faults. Absent if the scenario has none. */
   readonly withoutFaults?: Removal;

@@ -1,0 +1,136 @@
+/** Puts the last calls on files before a crash into words that need no knowledge of Orrery. */
+
+import { must } from '../../../base/lib/assert.ts';
+import { formatCount, joinWithAnd } from '../../../base/lib/words.ts';
+import { formatByteCount, formatDroppedFile } from '../../../sim/trace/disk-event.ts';
+import { sanitize } from '../../../sim/trace/format/name.ts';
+import type { Wording } from '../../../sim/trace/format/wording.ts';
+import type { ChosenCrash } from './choose-crashes.ts';
+import { type FileCall, isLost } from './file-calls.ts';
+
+export interface FileCallTable {
+  readonly title: string;
+  readonly rows: readonly Row[];
+}
+
+type Row = readonly [call: string, subject: string, fate: string];
+
+/** Writes to one file with one fate, or any other single call. */
+type Series = [FileCall, ...FileCall[]];
+
+const LAST_ROWS = 7;
+const MAX_EARLIER_LOSSES = 2;
+const MAX_NAMED_CALLS = 2;
+const CALL_NAMES = {
+  write: 'write',
+  resize: 'truncate',
+  rename: 'rename',
+  unlink: 'unlink',
+  create: 'create',
+};
+
+export function tellFileCalls(
+  crashes: readonly ChosenCrash[],
+  { name, time }: Wording,
+): readonly FileCallTable[] {
+  return crashes.flatMap(({ host, period, calls, suspects, otherLosses }) => {
+    const isKill = period.condition === 'stopped';
+    const all = joinWrites(calls);
+    const firstLoss = suspects[0] ?? calls.find(isLost);
+    const lossIndex = all.findIndex((series) => series.some((call) => call === firstLoss));
+    // What has survived just after the first loss often relies on the lost call.
+    const shown = all.filter(
+      (_, index) => index >= all.length - LAST_ROWS || (firstLoss && Math.abs(index - lossIndex) <= 1),
+    );
+    const rows = [
+      ...otherLosses
+        .slice(0, MAX_EARLIER_LOSSES)
+        .map((file): Row => ['earlier', sanitize(formatDroppedFile(file)), 'LOST: it was not synced']),
+      ...shown.flatMap((series, index): readonly Row[] => {
+        const row: Row = [
+          CALL_NAMES[series[0].event.kind],
+          sanitize(formatSubject(series)),
+          formatFate(series[0], isKill),
+        ];
+        return index > 0 && all[all.indexOf(series) - 1] !== shown[index - 1] ? [['…', '', ''], row] : [row];
+      }),
+    ];
+    const title = `The last calls of ${name(host)} on its files, before ${isKill ? 'its process ends' : 'its power fails'} at ${time(period.from.tick)}`;
+    return rows.length === 0 ? [] : { title, rows };
+  });
+}
+
+/** Names the lost calls that a failure depends on. Returns undefined if there are none. */
+export function formatLostCalls(
+  { host, period, suspects }: ChosenCrash,
+  { name, time }: Wording,
+): string | undefined {
+  const texts = suspects.map((call) => {
+    const { event, fate } = call;
+    const subject = {
+      write: `${fate === 'torn' ? 'part of ' : ''}a write to ${event.path}`,
+      resize: `the new size of ${event.path}`,
+      rename: `the rename of ${formatSubject([call])}`,
+      unlink: `the removal of ${event.path}`,
+      create: `the creation of ${event.path}`,
+    }[event.kind];
+    return `${subject} (${formatReason(call)})`;
+  });
+  const distinct = [...new Set(texts)];
+  const more = distinct.length > MAX_NAMED_CALLS ? ['later calls'] : [];
+  const list = joinWithAnd([...distinct.slice(0, MAX_NAMED_CALLS), ...more]);
+  return texts.length === 0
+    ? undefined
+    : sanitize(`${time(period.from.tick)}: on ${name(host)}, a power failure loses ${list}`);
+}
+
+function joinWrites(calls: readonly FileCall[]): readonly Series[] {
+  const all: Series[] = [];
+  for (const call of calls) {
+    const last = all.at(-1);
+    if (last && continues(must(last.at(-1), 'a call'), call)) last.push(call);
+    else all.push([call]);
+  }
+  return all;
+}
+
+function continues({ event: a, fate, wasSyncing }: FileCall, { event: b, ...next }: FileCall): boolean {
+  const isAlike = a.file === b.file && fate === next.fate && wasSyncing === next.wasSyncing;
+  return isAlike && a.kind === 'write' && b.kind === 'write' && b.offset === a.offset + a.bytes.length;
+}
+
+function formatSubject(series: Series): string {
+  const [{ event }] = series;
+  if (event.kind === 'rename') return `${event.oldPath ?? 'a file'} to ${event.path}`;
+  if (event.kind === 'resize') return `${event.path} to ${formatByteCount(event.size)}`;
+  if (event.kind !== 'write') return event.path;
+  const { path, offset, oldSize = offset } = event;
+  const size = series.reduce(
+    (sum, one) => sum + (one.event.kind === 'write' ? one.event.bytes.length : 0),
+    0,
+  );
+  const place = offset === oldSize ? '' : offset === 0 ? ' over its start' : ` at offset ${offset}`;
+  return `${path}, ${formatByteCount(size)}${place}${series.length > 1 ? ` in ${formatCount(series.length, 'call')}` : ''}`;
+}
+
+function formatFate(call: FileCall, isKill: boolean): string {
+  switch (call.fate) {
+    case 'synced':
+      return 'synced';
+    case 'stored':
+      return call.event.kind === 'write' ? 'written back without a sync' : 'on the disk';
+    case 'kept':
+      return isKill ? 'kept' : 'kept, though not synced';
+    case 'torn':
+      return `PARTLY LOST: ${formatReason(call)}`;
+    case 'lost':
+      return `LOST: ${formatReason(call)}`;
+  }
+}
+
+function formatReason({ event: { kind }, wasSyncing, damage }: FileCall): string {
+  if (kind !== 'write' && kind !== 'resize') return 'the folder was not synced';
+  if (wasSyncing)
+    return damage?.cause === 'failed-sync' ? 'its sync had failed' : 'its sync had not completed';
+  return damage?.cause === 'outside-range' ? 'only another range was synced' : 'the file was not synced';
+}

@@ -1,0 +1,93 @@
+import test from 'ava';
+import { formatSaveCommand } from '../../../../src/cli/replay/find-step.ts';
+import { formatStoreScenario, SERVE } from '../../search/grade/stores.ts';
+import { runFailure } from './run-failure.ts';
+
+const [FIRST, SECOND] = ['qzkaxdasathzqr', 'mwpdhrubnxoeil'];
+
+/** Each host sends its writes to the others once. The options plant a bug in the handling of the key x. */
+const formatStore = ({ skips = 'false', delay = '0', code = 'text', syncs = 'true' }) => `${SERVE}
+const fs = require('node:fs'), me = require('node:os').hostname(), log = fs.openSync('log', 'a');
+const values = new Map(fs.readFileSync('log', 'utf8').split('\\n').map((line) => line.split(' ')));
+const code = (text) => ${code};
+const apply = (key, value) => {
+  if (${skips}) return;
+  values.set(key, value);
+  fs.writeSync(log, key + ' ' + value + '\\n');
+  if (${syncs}) fs.fsyncSync(log);
+};
+const socket = require('node:dgram').createSocket('udp4', (text) => apply(...code(String(text)).split(' '))).bind(81);
+serve((key, value) => {
+  if (value === undefined) return values.get(key) ?? 'not found';
+  apply(key, value);
+  for (const host of process.env.PEERS.split(','))
+    if (host !== me) setTimeout(() => socket.send(code(key + ' ' + value), 81, host), ${delay});
+  return 'OK';
+});`;
+
+const put = (at, value, key = 'x') =>
+  `{ at: ${at}, operation: { put: ${key}, value: ${value}, by: db1, workload: true } }`;
+const OUTAGE = '{ at: 100, kill: db2, until: 400 }';
+const SKIPS = "me === 'db2' && /^[xy]$/.test(key)";
+
+function run(t, bug, faults) {
+  const rest = `timeFrom: ready\nheal: 2000\nfaults: [${faults}]`;
+  const scenario = formatStoreScenario({ hosts: 3, rest }).replace('once: 1', 'once: 1, every: 200');
+  return runFailure(t, 'convergence', scenario, formatStore(bug));
+}
+
+const CASES = {
+  'never received it': [
+    {},
+    [OUTAGE],
+    'convergence:unreceived',
+    /never received such a message\. The fault at that write: the process of db2 ends/,
+  ],
+  'did not apply it': [
+    { skips: SKIPS },
+    [put(200, FIRST)],
+    'convergence:unapplied',
+    /received the value from db1 .* db2 had no fault$/,
+  ],
+  'did not apply it, long before a restart': [
+    { skips: SKIPS },
+    [put(200, FIRST), '{ at: 1800, kill: db2, until: 1801 }'],
+    'convergence:unapplied',
+    /never seen to serve it/,
+  ],
+  'applied it before an older one': [
+    { delay: `host === 'db2' && value === '${FIRST}' ? 300 : 0` },
+    [put(200, FIRST), put(300, SECOND)],
+    'convergence:reordered',
+    new RegExp(`"${FIRST}" from db1 at \\d+ ms, and kept the one that came last`),
+  ],
+  'lost it': [
+    { syncs: 'false' },
+    ['{ at: 600, crash: db2, unsynced: lost, until: 610 }'],
+    'convergence:lost',
+    /a power failure drops it from log/,
+  ],
+  'gets only encoded messages': [
+    { code: "[...text].reverse().join('')" },
+    [OUTAGE],
+    'convergence',
+    /may be encoded, so the reason is unknown/,
+  ],
+};
+
+for (const [title, [bug, faults, cause, sentence]] of Object.entries(CASES))
+  test(`a disagreement leads to the host that lacks a write, and ${title}`, async (t) => {
+    const { id, decisiveStep, story } = await run(t, bug, faults);
+    t.is(id, cause);
+    t.regex(decisiveStep, /^db2 lacks the write to /);
+    t.regex(decisiveStep, sentence);
+    const stacks = story.lines.flatMap(({ stops = [] }) => stops.filter(({ role }) => role));
+    t.deepEqual([...new Set(stacks.map(({ host }) => host))], [2]);
+    t.regex(formatSaveCommand('x.yaml', 1, story), new RegExp(`--step ${story.lines.length} `));
+  });
+
+test('of several missed writes, the earliest is told', async (t) => {
+  const read = '{ at: 100, operation: { read: x, workload: true } }';
+  const { decisiveStep } = await run(t, { skips: SKIPS }, [read, put(200, FIRST, 'y'), put(300, SECOND)]);
+  t.regex(decisiveStep, /lacks the write to y of \d+ ms, although it has later writes/);
+});
