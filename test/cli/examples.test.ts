@@ -102,3 +102,15 @@ test('commands that take a single testcase find examples by name too', async (t)
     t.regex(stdout, /^create {2}/);
   }
 });
+
+test('a tutorial is copied with its bug, and without the scenario that init writes', async (t) => {
+  const folder = temporaryFolder(t);
+  await follow(['examples', 'guide/your-cluster', '--copy', '.'], folder);
+  t.deepEqual(readdirSync(folder).sort(), ['compose.yaml', 'store.mjs']);
+  await follow(['examples', 'guide/protocols', '--copy', '.'], folder);
+  t.is((await follow(['keeper.yaml', '--quiet'], folder)).status, 1);
+  t.regex(
+    (await follow(['examples', 'guide/protocols', '--copy', '.'], folder)).stderr,
+    /keeper.js exists already/,
+  );
+});

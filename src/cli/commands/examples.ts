@@ -14,7 +14,8 @@ export const examplesCommand = defineCommand({
       })
       .option('copy', textFlag('folder to copy them to'))
       .example('$0 examples museum', 'list the examples of a folder')
-      .example('$0 examples protocols --copy .', 'copy them for editing'),
+      .example('$0 examples protocols --copy .', 'copy them for editing')
+      .example('$0 examples guide/services --copy .', "copy a tutorial's files"),
   run: async ({ names, copy: destinationFolder }) => {
     const { listOrCopyExamples } = await import('../examples/examples.ts');
     return listOrCopyExamples({ names, destinationFolder });

@@ -1,4 +1,4 @@
-import { copyFileSync, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { copyFileSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, extname, join, relative } from 'node:path';
 import { formatCount } from '../../base/lib/words.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
@@ -8,6 +8,7 @@ import { EXAMPLES_FOLDER, findExample, listExamples } from '../../runner/open/ex
 import { loadTestcase } from '../../runner/open/load.ts';
 import { DEFAULT_SEED, FOLDER_SCAN_EXTENSIONS } from '../../runner/open/parse/testcase.ts';
 import { out } from '../output.ts';
+import { readTutorialFiles } from './tutorial-files.ts';
 
 /** Extensions of the source files that scenarios refer to: protocols, services and programs. */
 const CODE_EXTENSIONS = ['.ts', '.js', '.mjs', '.py'];
@@ -21,11 +22,16 @@ export interface ExamplesOptions {
 
 /** Implements the `examples` command: lists the bundled testcases, or copies them to a folder. */
 export async function listOrCopyExamples({ names, destinationFolder }: ExamplesOptions): Promise<ExitStatus> {
+  const tutorialFiles = names.flatMap((name) => [...readTutorialFiles(name)]);
   // This also rejects unknown names before anything is copied.
-  const paths = names.map(requireExample);
-  if (destinationFolder !== undefined) copyExamples(paths.length > 0 ? paths : ['.'], destinationFolder);
-  else if (paths.length > 0) for (const path of paths) printExamplesAt(path);
-  else printOverview(listExamples());
+  const paths = names.filter((name) => readTutorialFiles(name).size === 0).map(requireExample);
+  if (destinationFolder !== undefined)
+    copyExamples(names.length > 0 ? paths : ['.'], new Map(tutorialFiles), destinationFolder);
+  else if (names.length === 0) printOverview(listExamples());
+  else {
+    for (const path of paths) printExamplesAt(path);
+    for (const [path] of tutorialFiles) out.line(path);
+  }
   return EXIT.ok;
 }
 
@@ -75,14 +81,20 @@ function readTitle(file: string): string {
 }
 
 /** Copies examples along with their source files. If any target exists, throws before copying anything. */
-function copyExamples(names: readonly string[], destinationFolder: string): void {
-  const files = names.flatMap(listFilesToCopy);
+function copyExamples(
+  names: readonly string[],
+  texts: ReadonlyMap<string, string>,
+  destinationFolder: string,
+): void {
+  const files = [...names.flatMap(listFilesToCopy), ...texts.keys()];
   const existingFile = files.map((path) => join(destinationFolder, path)).find((path) => existsSync(path));
   if (existingFile !== undefined)
     throw badInput(`${existingFile} exists already; choose another folder with --copy`);
   for (const path of files) {
     makeFolder(dirname(join(destinationFolder, path)));
-    copyFileSync(join(EXAMPLES_FOLDER, path), join(destinationFolder, path));
+    const text = texts.get(path);
+    if (text === undefined) copyFileSync(join(EXAMPLES_FOLDER, path), join(destinationFolder, path));
+    else writeFileSync(join(destinationFolder, path), text);
     out.line(join(destinationFolder, path));
   }
 }
