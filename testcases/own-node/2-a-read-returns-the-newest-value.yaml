@@ -2,7 +2,7 @@ title: A read returns the newest value of its quorum
 source: docs/guide/own-node.md
 why: >-
   One replica is cut off during a write, and is back just in time for a read. The replies then differ, and neither
-  the first nor the last of them need be the newest.
+  the first nor the last of them need be the newest. Each replica takes its turn, since one may be the coordinator.
 profile: classic
 cluster: { nodes: 10 }
 settings: { antiEntropyIntervalTicks: 10 }
@@ -10,33 +10,48 @@ faults:
   - { at: 60, operation: { create: apple, value: old } }
   - { at: 60, operation: { create: Berlin, value: old } }
   - { at: 60, operation: { create: cello, value: old } }
-  - { at: 60, operation: { create: D7, value: old } }
-  - { at: 60, operation: { create: eagle, value: old } }
-  - { at: 60, operation: { create: 42nd, value: old } }
+  # The stale reply comes second, and completes the quorum.
   - { at: 100, partition: { isolate: { replicas-of: apple, ranks: primary } }, until: 105 }
-  - { at: 100, operation: { update: apple, value: new } }
-  - { at: 105, operation: { read: apple } }
-  - { at: 105, operation: { read: apple } }
-  - { at: 130, partition: { isolate: { replicas-of: Berlin, ranks: secondary } }, until: 135 }
-  - { at: 130, operation: { update: Berlin, value: new } }
-  - { at: 135, operation: { read: Berlin } }
-  - { at: 135, operation: { read: Berlin } }
-  - { at: 160, partition: { isolate: { replicas-of: cello, ranks: tertiary } }, until: 165 }
-  - { at: 160, operation: { update: cello, value: new } }
-  - { at: 165, operation: { read: cello } }
-  - { at: 165, operation: { read: cello } }
-  - { at: 190, partition: { isolate: { replicas-of: D7, ranks: primary } }, until: 195 }
-  - { at: 190, operation: { update: D7, value: new } }
-  - { at: 195, operation: { read: D7 } }
-  - { at: 195, operation: { read: D7 } }
-  - { at: 220, partition: { isolate: { replicas-of: eagle, ranks: secondary } }, until: 225 }
-  - { at: 220, operation: { update: eagle, value: new } }
-  - { at: 225, operation: { read: eagle } }
-  - { at: 225, operation: { read: eagle } }
-  - { at: 250, partition: { isolate: { replicas-of: 42nd, ranks: tertiary } }, until: 255 }
-  - { at: 250, operation: { update: 42nd, value: new } }
-  - { at: 255, operation: { read: 42nd } }
-  - { at: 255, operation: { read: 42nd } }
+  - { at: 100, operation: { update: apple, value: new, by: n1 } }
+  - { at: 105, slow: { replicas-of: apple, ranks: primary }, by: 1, until: 110 }
+  - { at: 105, slow: { replicas-of: apple, ranks: secondary }, by: 2, until: 110 }
+  - { at: 105, operation: { read: apple, by: n1 } }
+  - { at: 120, partition: { isolate: { replicas-of: apple, ranks: secondary } }, until: 125 }
+  - { at: 120, operation: { update: apple, value: newer, by: n1 } }
+  - { at: 125, slow: { replicas-of: apple, ranks: secondary }, by: 1, until: 130 }
+  - { at: 125, slow: { replicas-of: apple, ranks: tertiary }, by: 2, until: 130 }
+  - { at: 125, operation: { read: apple, by: n1 } }
+  - { at: 140, partition: { isolate: { replicas-of: apple, ranks: tertiary } }, until: 145 }
+  - { at: 140, operation: { update: apple, value: newest, by: n1 } }
+  - { at: 145, slow: { replicas-of: apple, ranks: tertiary }, by: 1, until: 150 }
+  - { at: 145, slow: { replicas-of: apple, ranks: primary }, by: 2, until: 150 }
+  - { at: 145, operation: { read: apple, by: n1 } }
+  # The stale reply comes first.
+  - { at: 160, partition: { isolate: { replicas-of: Berlin, ranks: primary } }, until: 165 }
+  - { at: 160, operation: { update: Berlin, value: new, by: n1 } }
+  - { at: 165, slow: { replicas-of: Berlin, ranks: [secondary, tertiary] }, by: 1, until: 170 }
+  - { at: 165, operation: { read: Berlin, by: n2 } }
+  - { at: 180, partition: { isolate: { replicas-of: Berlin, ranks: secondary } }, until: 185 }
+  - { at: 180, operation: { update: Berlin, value: newer, by: n1 } }
+  - { at: 185, slow: { replicas-of: Berlin, ranks: [tertiary, primary] }, by: 1, until: 190 }
+  - { at: 185, operation: { read: Berlin, by: n2 } }
+  - { at: 200, partition: { isolate: { replicas-of: Berlin, ranks: tertiary } }, until: 205 }
+  - { at: 200, operation: { update: Berlin, value: newest, by: n1 } }
+  - { at: 205, slow: { replicas-of: Berlin, ranks: [primary, secondary] }, by: 1, until: 210 }
+  - { at: 205, operation: { read: Berlin, by: n2 } }
+  # The stale reply comes last of all three.
+  - { at: 220, partition: { isolate: { replicas-of: cello, ranks: primary } }, until: 225 }
+  - { at: 220, operation: { update: cello, value: new, by: n1 } }
+  - { at: 225, slow: { replicas-of: cello, ranks: primary }, by: 1, until: 230 }
+  - { at: 225, operation: { read: cello, by: n1 } }
+  - { at: 240, partition: { isolate: { replicas-of: cello, ranks: secondary } }, until: 245 }
+  - { at: 240, operation: { update: cello, value: newer, by: n1 } }
+  - { at: 245, slow: { replicas-of: cello, ranks: secondary }, by: 1, until: 250 }
+  - { at: 245, operation: { read: cello, by: n1 } }
+  - { at: 260, partition: { isolate: { replicas-of: cello, ranks: tertiary } }, until: 265 }
+  - { at: 260, operation: { update: cello, value: newest, by: n1 } }
+  - { at: 265, slow: { replicas-of: cello, ranks: tertiary }, by: 1, until: 270 }
+  - { at: 265, operation: { read: cello, by: n1 } }
   # A replica that has missed a create finds no value, which does not mean that there is none.
   - { at: 280, partition: { isolate: { replicas-of: fig, ranks: primary } }, until: 285 }
   - { at: 280, operation: { create: fig, value: new } }

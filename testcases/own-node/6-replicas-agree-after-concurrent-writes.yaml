@@ -15,6 +15,9 @@ faults:
   - { at: 60, operation: { create: eagle, value: old } }
   - { at: 60, operation: { create: 42nd, value: old } }
   - { at: 60, operation: { create: fig, value: old } }
+  # All replicas refuse this create. Their first votes are lost, and they must refuse it again.
+  - { at: 70, oneWay: { from: [n2, n3, n4, n5, n6, n7, n8, n9, n10], to: n1 }, until: 73 }
+  - { at: 70, operation: { create: fig, value: refused, by: n1 } }
   - { at: 90, reorder: 1/2, by: 4, until: 200 }
   - { at: 100, operation: { update: apple, value: red } }
   - { at: 100, operation: { update: apple, value: green } }

@@ -34,6 +34,7 @@ export function formatFactWarnings(facts: RunFacts): readonly string[] {
       : `the group is SPLIT into ${groups} parts at the end`;
   return [
     lostKeys > 0 && `${lostKeys} of ${formatCount(keys, 'key')} ${lostKeys === 1 ? 'is' : 'are'} LOST`,
+    facts.returnedKeys && formatReturned(facts.returnedKeys),
     facts.isSplit && split,
     formatQuorumWarning(facts.settings),
     facts.unchecked && UNCHECKED_WARNINGS[facts.unchecked],
@@ -45,17 +46,22 @@ export function formatQuorumWarning({ quorum, replicas }: RunFacts['settings']):
   return `quorums of ${quorum} among ${replicas} replicas need not overlap, so a read can miss a write; the setting quorum=${majorityOf(replicas)} is a majority`;
 }
 
-function formatKeys({ figures, settings: { replicas }, fatalCrashes }: RunFacts): string {
+function formatKeys({ figures, settings: { replicas }, fatalCrashes, returnedKeys = 0 }: RunFacts): string {
   const { keys, replicatedKeys, underReplicatedKeys, lostKeys, deletedKeys } = figures;
   const copies = `${NUMBER_WORDS[replicas] ?? replicas} current ${replicas === 1 ? 'replica' : 'replicas'}`;
   return [
     keys > 0 && `${replicatedKeys} of ${keys} ${replicatedKeys === 1 ? 'has' : 'have'} ${copies}`,
     underReplicatedKeys > 0 && formatCount(underReplicatedKeys, 'has fewer', 'have fewer'),
     lostKeys > 0 && formatCount(lostKeys, 'is LOST', 'are LOST') + formatCause(fatalCrashes),
-    deletedKeys > 0 && formatCount(deletedKeys, 'is deleted', 'are deleted'),
+    deletedKeys > returnedKeys && formatCount(deletedKeys - returnedKeys, 'is deleted', 'are deleted'),
+    returnedKeys > 0 && formatReturned(returnedKeys),
   ]
     .filter(Boolean)
     .join('; ');
+}
+
+function formatReturned(count: number): string {
+  return `${formatCount(count, 'deleted key has', 'deleted keys have')} RETURNED`;
 }
 
 function formatCause(crashes: RunFacts['fatalCrashes']): string {

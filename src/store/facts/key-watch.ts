@@ -18,6 +18,8 @@ export interface KeyFate {
   /** The crashes that have taken copies since the key last had all of them. */
   readonly outages: readonly Outage[];
   readonly isDeleted: boolean;
+  /** Whether only older values remain of a deleted key. */
+  readonly hasReturned?: boolean;
 }
 
 /** Follows the copies that crashes take and stabilization restores. */

@@ -68,6 +68,8 @@ export interface RunFacts {
   readonly settings: Pick<Settings, 'replicas'> & Partial<Pick<Settings, 'quorum' | 'knockEveryRounds'>>;
   /** Whether there are more groups than the scenario has clusters. */
   readonly isSplit: boolean;
+  /** How many of the deleted keys of an own node have an older value again. */
+  readonly returnedKeys?: number;
   /** Whether an own node places keys otherwise than the built-in one, so that nobody can draw its ring. */
   readonly hasOtherRing?: boolean;
   /** The sizes of the rings, the largest first. */

@@ -67,6 +67,7 @@ export abstract class StoreObserver<Node extends HostedNode, Record extends Visi
     const survey = surveyNodes(this.listRunningNodes());
     const { nodes, rings } = survey;
     const fates = this.listFates(survey);
+    const returnedKeys = fates.filter(({ hasReturned }) => hasReturned).length;
     const groups = countGroups(survey);
     const surviving = fates.filter(({ isDeleted, currentCopies }) => !isDeleted && currentCopies.length > 0);
     const copies = surviving.flatMap(({ currentCopies }) => currentCopies);
@@ -98,6 +99,7 @@ export abstract class StoreObserver<Node extends HostedNode, Record extends Visi
       isSplit: groups > clusters.size,
       ringSizes: rings.map(({ members }) => members.length).sort((a, b) => b - a),
       fatalCrashes: listFatalCrashes(fates),
+      ...(returnedKeys > 0 && { returnedKeys }),
       violations: [...casesByKind.values()].flatMap((cases) => cases.slice(0, 1)),
       ...(unchecked && { unchecked }),
     };

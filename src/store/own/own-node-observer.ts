@@ -136,9 +136,11 @@ export class OwnNodeObserver extends StoreObserver<OwnNode, VisibleRecord> imple
       const possible = held.filter(({ record }) => history.isCurrent(key, record.value));
       const byValue = [...groupBy(possible, ({ record }) => record.value).values()];
       const currentCopies = findMax(byValue, (a, b) => a.length - b.length) ?? [];
+      const mayBeAbsent = possible.length === 0 && history.isCurrent(key, null);
+      const hasReturned = mayBeAbsent && held.length > 0 && Number.isFinite(history.findLastTick(key, null));
       const isDeleted =
-        held.length === 0 ? history.isCurrent(key, null) : currentCopies[0]?.record.value === null;
-      return { key, currentCopies, isDeleted, outages: this.keys.listOutages(key) };
+        held.length === 0 ? mayBeAbsent : hasReturned || currentCopies[0]?.record.value === null;
+      return { key, currentCopies, isDeleted, hasReturned, outages: this.keys.listOutages(key) };
     });
   }
 

@@ -13,6 +13,11 @@ import { CLASSIC } from '../node/profiles.ts';
 
 /** Each seed gives a hundred keys. */
 const SAMPLE_SEEDS = 10;
+/**
+ * Random positions may leave a node without a sample key, but not most nodes: for ten nodes and three replicas, eight
+ * adjacent arcs would have to be empty, with a probability below 1e-17. In a huge ring, the sample is too small for that.
+ */
+const ENOUGH_USED_NODES = 50;
 let sampleKeys: readonly Key[] | undefined;
 
 /** The few keys of a run may share their replicas by chance, so the spread of a ring is judged by these. */
@@ -79,7 +84,7 @@ export function findWrongReplicas(
     if (replicas.length !== wanted || new Set(replicas).size !== wanted)
       return { kind, why: `${formatChoice(first, key)}, but a key needs ${wanted} different replicas` };
   }
-  for (const key of keys) {
+  for (const key of [...keys, ...listSampleKeys().slice(0, PAIR_COUNT)]) {
     const chosen = toSetText(first.getReplicas(key));
     const other = nodes.find((node) => toSetText(node.getReplicas(key)) !== chosen);
     if (other !== undefined)
@@ -89,10 +94,17 @@ export function findWrongReplicas(
       };
   }
   const used = new Set(listSampleKeys().flatMap((key) => first.getReplicas(key)));
-  if (used.size > wanted || nodes.length === wanted) return undefined;
+  const start = `${nodes.length} nodes are running, but node ${first.id} names`;
+  const sample = `${listSampleKeys().length} random keys`;
+  if (used.size === wanted && nodes.length > wanted)
+    return {
+      kind: 'the replicas do not depend on the key',
+      why: `${start} ${formatNodes([...used])} for each of ${sample}`,
+    };
+  if (used.size >= Math.min(nodes.length / 2, ENOUGH_USED_NODES)) return undefined;
   return {
-    kind: 'the replicas do not depend on the key',
-    why: `${nodes.length} nodes are running, but node ${first.id} names ${formatNodes([...used])} for each of ${listSampleKeys().length} random keys`,
+    kind: 'most nodes get no keys',
+    why: `${start} only ${formatNodes([...used])} for ${sample}; spread both nodes and keys over the whole ring`,
   };
 }
 

@@ -1,6 +1,7 @@
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
+import { formatFactWarnings } from '../../../src/runner/run/format-facts.ts';
 import { temporaryFolder, testcases } from '../../cli/application.ts';
 import { IS_SOAK } from '../../soak.ts';
 import { type Edit, KEEPS_SURPLUS, OTHER_HASH, open, REFERENCE, writeNode } from './edited-node.ts';
@@ -32,7 +33,7 @@ for (const [title, names, flags, count] of [
     });
 
 const ACCEPT = 'for (const [key, entry] of own) this';
-const COMMON_BUGS: readonly (readonly [string, string, string, Edit])[] = [
+const COMMON_BUGS: readonly (readonly [string, string, string, ...Edit[]])[] = [
   [
     'a join that is never repeated',
     JOIN,
@@ -52,11 +53,39 @@ const COMMON_BUGS: readonly (readonly [string, string, string, Edit])[] = [
     [ACCEPT, 'for (const [key, entry] of own) if (!this.replica.entries.has(key)) this'],
   ],
   ['a surplus copy', MOVE, 'a key is kept on the wrong node', KEEPS_SURPLUS],
+  [
+    'a read that the first reply wins',
+    NEWEST,
+    'a stale read',
+    ['.sort((a, b) => compare(a.version, b.version))', '.reverse()'],
+  ],
+  [
+    'a ring that is rebuilt only when its size changes',
+    JOIN,
+    'the ring chooses the wrong replicas',
+    ['this.tokens = undefined;', ''],
+    ['this.tokens ??=', 'if (this.tokens?.length !== this.members.length) this.tokens ='],
+  ],
+  [
+    'a repeated request that always succeeds',
+    CONCURRENT,
+    'a write without a quorum',
+    [
+      'const vote = this.votes',
+      'const old = this.votes.get(message.request); if (old) return { ...old, success: true }; const vote = this.votes',
+    ],
+  ],
+  [
+    'a ring of four hosts',
+    'create.conf',
+    'most nodes get no keys',
+    ['this.members = members;', 'this.members = members.filter((id) => id <= 4);'],
+  ],
 ];
-for (const [bug, name, kind, edit] of COMMON_BUGS)
+for (const [bug, name, kind, ...edits] of COMMON_BUGS)
   test(`${bug} fails with one sentence, with either hash`, (t) => {
     for (const hash of [[], OTHER_HASH]) {
-      const run = open(name, { protocol: writeNode(t, [edit, ...hash]) });
+      const run = open(name, { protocol: writeNode(t, [...edits, ...hash]) });
       for (const seed of listSeeds(20)) {
         const { verdict, kinds } = run(seed);
         t.deepEqual([verdict, kinds], ['broken', [kind]], `seed ${seed}`);
@@ -121,6 +150,12 @@ test('the classic testcases accept another hash, and a delete that erases its en
   const protocol = writeNode(t, [...OTHER_HASH, ERASES]);
   for (const name of STORE)
     t.like(open(name, { protocol })(), { verdict: 'holds', facts: { figures: { lostKeys: 0 } } }, name);
+});
+
+test('a deleted key that returns is not counted as lost', (t) => {
+  const { facts } = open(DELETED, { protocol: writeNode(t, [ERASES]) })();
+  t.is(facts?.figures.lostKeys, 0);
+  t.regex(`${facts && formatFactWarnings(facts)}`, /^\d deleted keys? ha\w+ RETURNED$/);
 });
 
 test('unfinished nodes earn the points that the tutorial promises', (t) => {
