@@ -13,10 +13,14 @@ page := $(shell find src/web -not -name '*.md' -not -path '*/pictures*'; find te
 # The sources that a step has listed in a file when it last ran, or else all.
 inputs = $(or $(wildcard $(shell grep -sv ^node_modules $(1))),$(src))
 
+# Without this step, make would finish the tracer before it gives up on an old Node.
+dist/.node:
+	@$(check-node) && mkdir -p dist && touch $@
+
 # The lock file has no addresses, so npm would first fetch the list of all versions of each package. It prefers a
 # shrinkwrap file, which has them for the time of the installation. A registry with other addresses takes the slow way.
 npm-ci := npm ci --ignore-scripts --no-audit --no-fund
-node_modules/.package-lock.json: package-lock.json
+node_modules/.package-lock.json: package-lock.json | dist/.node
 	@$(check-node)
 	@trap 'rm -f npm-shrinkwrap.json' EXIT INT TERM; \
 	  node src/api/pack/add-addresses.mjs "$$(npm config get registry)" <$< >npm-shrinkwrap.json && $(npm-ci) || \
@@ -60,7 +64,7 @@ cross-tracers := $(foreach other,$(filter-out $(processor),$(processors)),$(if $
 
 # Most commands need no tracer, so a failure only leaves the file missing. Targets that need it call `require-tracers`.
 require-tracers = for tracer in $(1); do [ -x $$tracer ] || { cat $$tracer.log >&2; exit 1; }; done
-dist/tracers/%/pace: $(tracer-sources)
+dist/tracers/%/pace: $(tracer-sources) | dist/.node
 	@mkdir -p $(@D)
 	@if PROCESSOR=$* src/systems/native/build.sh $@ 2>$@.log; then cat $@.log; else rm -f $@; \
 	  echo "The tracer, which only real programs need, was not built: $$(tail -n 1 $@.log). See $@.log"; fi >&2

@@ -36,10 +36,11 @@ test('make installs nothing under a Node that Vite does not support', (t) => {
     'v22.2.0',
     'v22.11.0',
   ]) {
-    const { status, stdout, stderr } = run(`VERSION=${version} make own-tracer=`);
+    const { status, stdout, stderr } = run(`VERSION=${version} make`);
     t.deepEqual([status, stdout], [2, ''], version);
     t.regex(stderr, /needs Node 20\.19\+, 22\.12\+/);
   }
+  t.not(run('test -e dist').status, 0, 'the tracer is not compiled first');
   for (const version of ['v20.19.0', 'v22.12.0', 'v23.0.0', 'v24.1.0'])
     t.regex(run(`VERSION=${version} make own-tracer=`).stdout, /installing/, version);
 });
