@@ -54,15 +54,27 @@ export function playGivenScript(server: SimulatedServer, file: string): readonly
           body: one.text,
         }),
   );
+  const isShell = server.givenCommand?.slice(0, -1).some((word) => word.endsWith('sh'));
+  const lineEndings =
+    isShell && readText(file, 'configuration').includes('\r\n')
+      ? [
+          `${file} has Windows line endings (CRLF), which a shell takes for part of each command; save it with LF`,
+        ]
+      : [];
   if (error === undefined && own.some((one) => one && isAccepted(one))) {
     out.line(`Played ${file}: ${given.length - refusals.length} of ${given.length} requests succeed.`);
-    out.lines(refusals.slice(0, 1).map((line) => `  warning: ${line}`));
+    out.lines([...refusals.slice(0, 1), ...lineEndings].map((line) => `  warning: ${line}`));
     return own;
   }
   const [reason, ...printed] = maskText(error ?? 'none of its requests succeeds')
     .trim()
     .split('\n');
-  const causes = new Set([refusals[0], refusals.at(-1), findLastError(printed) ?? printed.at(-1)]);
+  const causes = new Set([
+    refusals[0],
+    refusals.at(-1),
+    findLastError(printed) ?? printed.at(-1),
+    ...lineEndings,
+  ]);
   throw badInput(
     [
       `${file} fails: ${reason}`,

@@ -33,6 +33,8 @@ export class Accounts {
   #signUps: readonly Operation[];
   #logins: readonly Operation[];
   #scheme: Scheme | undefined;
+  /** The users whose sign-up was refused, which explains why their login fails. */
+  readonly #refused = new Set<User>();
 
   constructor(draft: Draft, description: Description) {
     const posts = description.operations.filter(
@@ -102,12 +104,15 @@ export class Accounts {
 
   signUp(user: User): boolean {
     const step = this.#register(user);
+    this.#refused.delete(user);
     if (step === undefined) this.#recordFailure(user, this.#signUps);
     else if (!this.logIn(user) && this.#isLogin(step)) this.loggedIn.add(user);
+    if (step === undefined && this.failures.get(user)) this.#refused.add(user);
     return step !== undefined;
   }
 
   #recordFailure(user: User, [operation]: readonly Operation[]): void {
+    if (this.#refused.has(user)) return;
     const refusal = operation && this.#draft.refusals.get(operation);
     this.failures.set(user, refusal?.step?.user === user ? refusal : undefined);
   }

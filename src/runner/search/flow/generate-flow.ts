@@ -66,6 +66,8 @@ class FlowBuilder {
   readonly #accounts: Accounts;
   readonly tried = new Set<Operation>();
   readonly #wiping = new Set<Operation>();
+  /** The operations that were denied to the last user who tried them. */
+  readonly #denied = new Set<Operation>();
   /** The denied operations for which a role has been looked for. */
   readonly #escalated = new Set<Operation>();
   readonly #pair = ['ann', 'bob'].map(createUser);
@@ -158,12 +160,7 @@ class FlowBuilder {
   }
 
   #addManager(open: readonly Operation[]): boolean {
-    const denied = open.filter(
-      (one) =>
-        isWriting(one) &&
-        !this.#escalated.has(one) &&
-        isDenied(this.#draft.refusals.get(one) ?? { status: 0 }),
-    );
+    const denied = open.filter((one) => isWriting(one) && !this.#escalated.has(one) && this.#denied.has(one));
     for (const operation of denied) this.#escalated.add(operation);
     const isNeeded =
       denied.length > 0 && this.#members.length > 0 && !this.#draft.steps.some(({ grant }) => grant);
@@ -183,13 +180,24 @@ class FlowBuilder {
     const [draft, accounts] = [this.#draft, this.#accounts];
     if (draft.probeCount >= MAX_PROBES) return;
     const ordered = orderUsers(draft, operation, this.#users);
-    const tryFor = (user: User): boolean =>
-      tryWithMail(draft, operation, user) || tryAs(draft, operation, user);
+    let admitted: Refusal | undefined;
+    const tryFor = (user: User): boolean => {
+      if (tryWithMail(draft, operation, user) || tryAs(draft, operation, user)) return true;
+      const refusal = draft.refusals.get(operation);
+      if (refusal && isDenied(refusal)) this.#denied.add(operation);
+      else {
+        this.#denied.delete(operation);
+        admitted = refusal;
+      }
+      return false;
+    };
     const mayBeLoggedOut = PHASES.indexOf(getPhase(operation)) >= PHASES.indexOf('password');
     const isAdded =
       ordered.some(tryFor) ||
       (mayBeLoggedOut && ordered.some((user) => draft.keepIf(() => accounts.logIn(user) && tryFor(user))));
     if (isAdded && /refresh/i.test(operation.path)) accounts.adoptToken(draft.steps.at(-1));
+    // The response to a user with the right to the operation says more than the denial of another.
+    if (!isAdded && admitted) draft.refusals.set(operation, admitted);
     this.tried.add(operation);
   }
 }

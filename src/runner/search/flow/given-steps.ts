@@ -53,7 +53,14 @@ export function addGivenSteps(
         );
     const body = toValue(source, given.fields, ['fields'], encoding === 'multipart');
     const sender = findSender(draft.steps, given);
-    const user = findAccount(draft.steps, { ...source, body }, given, sender) ?? sender ?? stranger;
+    // Without a password, only a new token or cookie shows that a request is not from the previous anonymous user.
+    const startsSession = all
+      .slice(index + 1)
+      .some((later) => later && !hasSameHeaders(later, given) && findOwner([{ ...source, data }], later));
+    const user =
+      findAccount(draft.steps, { ...source, body }, given, sender) ??
+      (startsSession ? findOwner(draft.steps, given) : sender) ??
+      stranger;
     const step: Step = {
       ...source,
       user,
@@ -84,13 +91,18 @@ function toValue(source: Step, data: unknown, keys: Reference['keys'], hasFiles:
   );
 }
 
-/** Returns the user who has got one of the request's tokens or cookies, or has sent the same headers. Records how a token is sent. */
-function findSender(steps: readonly Step[], { headers }: Recorded): User | undefined {
+function hasSameHeaders(a: Recorded | undefined, b: Recorded): boolean {
+  return JSON.stringify(a?.headers) === JSON.stringify(b.headers);
+}
+
+function findSender(steps: readonly Step[], given: Recorded): User | undefined {
+  const same = steps.findLast((step) => !isAccountStep(step) && hasSameHeaders(step.given, given));
+  return same?.user ?? findOwner(steps, given);
+}
+
+/** Returns the user who has got one of the request's tokens or cookies. Records how a token is sent. */
+function findOwner(steps: readonly Step[], { headers }: Recorded): User | undefined {
   const sent = Object.entries(headers);
-  const same = steps.findLast(
-    (step) => !isAccountStep(step) && JSON.stringify(step.given?.headers) === JSON.stringify(headers),
-  );
-  if (same !== undefined) return same.user;
   for (const step of steps.toReversed()) {
     const issued = step.reply.headers.flatMap(([name, value]) =>
       name === 'set-cookie' || TOKEN_HEADER.test(name) ? value.split(';', 1) : [],

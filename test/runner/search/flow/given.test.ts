@@ -78,10 +78,16 @@ serial('the report begins with the failed sign-up, and folds the refusals that f
   t.notRegex(stdout, /more rights|not reached/);
 });
 
-serial('an interrupted flow saves the requests so far', async (t) => {
+serial('after Ctrl-C to its process group, a flow saves the requests so far', async (t) => {
   const { folder, read } = openBank(t, 'cookie', { 'start.sh': SHELL });
-  const child = spawn(join(repositoryRoot, 'Application'), ['flow', '--from', 'start.sh'], { cwd: folder });
-  child.stdout.on('data', (text) => `${text}`.includes('Trying') && child.kill('SIGINT'));
+  const child = spawn(join(repositoryRoot, 'Application'), ['flow', '--from', 'start.sh'], {
+    cwd: folder,
+    detached: true,
+  });
+  child.stdout.on(
+    'data',
+    (text) => `${text}`.includes('Trying') && process.kill(-Number(child.pid), 'SIGINT'),
+  );
   t.deepEqual(await once(child, 'close'), [2, null]);
   t.regex(read('flow.mjs'), /twin\.send.*withdraw: not tried/s);
 });
@@ -132,4 +138,42 @@ serial('the script waits for a write that an earlier request makes after its res
   });
   t.regex(run('flow').stdout, /reaches 2 of 2/);
   t.regex(read('flow.mjs'), /sleep\(1000\);\nawait .*return/);
+});
+
+serial('a shell script with CRLF is told so', (t) => {
+  const { run } = openBank(t, 'cookie', { 'start.sh': 'curl -fsS http://app/wallets\r\n' });
+  t.regex(run('flow', '--from', 'start.sh').stderr, /start\.sh has Windows line endings/);
+});
+
+serial('the failed sign-up is blamed, although a logout has tried the login since', (t) => {
+  const { run } = openBank(t, 'cookie', {
+    'bank.cjs': `const express = require('express');
+      const refuse = (status) => ({ body: { email, password } }, response) => response.sendStatus(status);
+      express().use(express.json()).post('/signup', refuse(400)).post('/login', refuse(401))
+      .post('/logout', (_, response) => response.sendStatus(401)).listen(80);`,
+  });
+  t.regex(run('flow').stdout, /first step that fails is POST \/signup: 400/);
+});
+
+serial("another user's 403 neither hides the privileged user's response nor prevents the retry", (t) => {
+  const { run } = openBank(t, 'cookie', {
+    'bank.cjs': `const express = require('express'); let count = 0, hasShelf = false;
+      const guard = (work) => ({ headers }, response) => response.sendStatus(headers.cookie === 'sid=1' ? work() : 403);
+      express().use(express.json()).post('/signup', ({ body: { email, password } }, response) => response.cookie('sid', ++count).end())
+      .post('/books', guard(() => hasShelf ? 200 : 409)).post('/fines', guard(() => 402))
+      .put('/shelf', guard(() => (hasShelf = true, 200))).listen(80);`,
+  });
+  t.regex(run('flow').stdout, /POST \/fines: 402.*reaches 3 of 4/s);
+});
+
+serial('two users of a script stay apart although they have no passwords', (t) => {
+  const { run } = openBank(t, 'cookie', {
+    'bank.cjs': `const express = require('express'); let count = 0;
+      const only = (id) => ({ headers }, response) => response.sendStatus(headers.cookie === 'sid=' + id ? 200 : 403);
+      express().post('/guests', (_, response) => response.cookie('sid', ++count).end())
+      .post('/hello', (_, response) => response.end()).post('/sell', only(1)).post('/buy', only(2)).listen(80);`,
+    'start.sh':
+      'for path in guests hello; do for jar in /tmp/a /tmp/b; do curl -fsS -b $jar -c $jar -X POST http://app/$path; done; done',
+  });
+  t.regex(run('flow', '--from', 'start.sh').stdout, /reaches 4 of 4/);
 });
