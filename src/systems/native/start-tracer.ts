@@ -19,7 +19,8 @@ class TracerSpawner {
   readonly #pipes: TracerPipes;
 
   constructor(tracerPath: string) {
-    const child = spawn(tracerPath, [readlinkSync('/proc/thread-self')], { stdio: 'ignore' });
+    // Ctrl-C signals the whole process group, but a command may still need its tracers to save its work.
+    const child = spawn(tracerPath, [readlinkSync('/proc/thread-self')], { stdio: 'ignore', detached: true });
     // A failed spawn is reported below. The `error` event arrives only after the simulation, and would crash
     // the process without a listener.
     child.on('error', () => undefined);

@@ -1,0 +1,51 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readdirSync, readFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { attempt } from '../../src/base/lib/attempt.ts';
+import { needs, TRACER } from '../needs.ts';
+import { writeProject } from '../systems/compose/project.ts';
+import { application } from './application.ts';
+
+const SERVER = `let count = 0;
+  require('node:http').createServer((_, response) => response.end(String(++count))).listen(80);`;
+
+function listProcessesWith(text: string): readonly string[] {
+  return readdirSync('/proc').filter((pid) =>
+    attempt(() => readFileSync(`/proc/${pid}/environ`))?.includes(text),
+  );
+}
+
+for (const [line, signal, status] of [
+  ['sweep --seeds 80000 --workers 1', 'SIGINT', 2],
+  ['explore --workers 1', 'SIGINT', 2],
+  ['race --workers 1', 'SIGINT', 2],
+  ['run', 'SIGINT', null],
+  ['sweep --seeds 80000 --workers 1', 'SIGKILL', null],
+] as const)
+  needs(TRACER, 'curl').serial(
+    `${signal} to the process group of ${line} blames nobody, and leaves no process`,
+    async (t) => {
+      const mark = `interrupted-${process.pid}`;
+      const cwd = writeProject(t, {
+        'app.cjs': SERVER,
+        'orrery.yaml': `services: { app: { command: node app.cjs, port: 80, env: { TRACED: ${mark} } } }
+clients: { user: { command: "curl -s -X POST 'http://app/[1-20]'" } }`,
+      });
+      const env = { ...process.env, MARK: mark };
+      const child = spawn(application, [...line.split(' '), 'orrery.yaml'], { cwd, env, detached: true });
+      const closed = once(child, 'close');
+      let output = '';
+      for (const stream of [child.stdout, child.stderr])
+        stream.on('data', (text) => {
+          output += text;
+        });
+      while (child.exitCode === null && listProcessesWith(`TRACED=${mark}`).length === 0) await sleep(10);
+      t.is(child.exitCode, null, output);
+      process.kill(-Number(child.pid), signal);
+      t.is((await closed)[0], status, output);
+      t.notRegex(output, /tracer|bug in Orrery/);
+      for (let tries = 0; listProcessesWith(mark).length > 0 && tries < 600; tries += 1) await sleep(50);
+      t.deepEqual(listProcessesWith(mark), []);
+    },
+  );
