@@ -37,7 +37,7 @@ const REASONS: Readonly<Record<GapReason | 'started', (program: string) => strin
   processor: () => 'this processor is not supported; use x86-64',
   runtime: (program) => `${program} is not supported; use its own coverage tool`,
   node: () => 'Node is measured only if the service has file in place of command',
-  python: (program) => `${program} is not supported; use python3.8 to python3.14`,
+  python: (program) => `${program} is not supported; use a standard build of CPython 3.8 to 3.15`,
 };
 
 const isFunction = ({ name }: CodeUnit): boolean => name !== undefined;

@@ -25,7 +25,7 @@ export interface CodeSection {
   readonly size: number;
 }
 
-function runTool(tool: string, args: readonly string[], input = ''): string {
+export function runTool(tool: string, args: readonly string[], input = ''): string {
   // Without DEBUGINFOD_URLS, the tools ask no server for debug information.
   const env = { PATH: process.env['PATH'], LC_ALL: 'C' };
   const limits = { timeout: TIMEOUT_MS, maxBuffer: MAX_OUTPUT_BYTES };

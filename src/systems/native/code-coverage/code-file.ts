@@ -2,8 +2,9 @@
 import { createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
+import { attempt } from '../../../base/lib/attempt.ts';
 import { isWithin, type Project } from '../project.ts';
-import { readSymbols, readTextSection } from './binutils.ts';
+import { readSymbols, readTextSection, runTool } from './binutils.ts';
 import { Breakpoints } from './breakpoints.ts';
 import type { GapReason } from './collector.ts';
 import { readLineTable } from './line-table.ts';
@@ -66,10 +67,16 @@ function readCompiled({ path, project }: Request): Opened {
 const PYTHON_EXITS = ['Py_FinalizeEx', 'Py_Exit', 'PyGC_Collect'];
 
 function readPython({ path }: Request): Opened {
-  const [codeType, ...exits] = readSymbols(path, 'exported', ['PyCode_Type', ...PYTHON_EXITS]);
+  const [codeType, debug, freeThreaded, ...exits] = readSymbols(path, 'exported', [
+    'PyCode_Type',
+    '_Py_NegativeRefcount',
+    '_Py_DecRefShared',
+    ...PYTHON_EXITS,
+  ]);
   // The interpreter is in a library.
   if (codeType === undefined) return undefined;
-  const layout = PYTHON_LAYOUTS[PYTHON.exec(basename(path))?.[1] ?? ''];
+  // Debug builds and those without the GIL may have other offsets.
+  const layout = debug || freeThreaded ? undefined : PYTHON_LAYOUTS[readPythonVersion(path)];
   if (layout === undefined) return 'python';
   const text = readTextSection(path);
   const table = new Map(exits.flatMap((address) => (address ? [[address, []] as const] : [])));
@@ -77,4 +84,11 @@ function readPython({ path }: Request): Opened {
     breakpoints: new Breakpoints(readFileSync(path), text, table),
     python: { layout, codeType: codeType - text.address + text.offset },
   };
+}
+
+/** A library cannot be run, and a program may need its own environment, so the file's name is the second choice. */
+function readPythonVersion(path: string): string {
+  const name = basename(path);
+  const printed = name.startsWith('lib') ? undefined : attempt(() => runTool(path, ['-V']));
+  return /\d+\.\d+/.exec(printed ?? name)?.[0] ?? '';
 }

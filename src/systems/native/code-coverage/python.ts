@@ -26,6 +26,10 @@ const BEFORE_3_11: PythonLayout = {
   hasRun: (read) => read(168, 1).some(Boolean) || read(128, 8).some(Boolean),
 };
 const SINCE_3_12 = { firstLine: 68, fileName: 112, characters: [40, 56] } as const;
+const SINCE_3_14: PythonLayout = {
+  ...SINCE_3_12,
+  hasRun: (read) => read(208 + 2 * read(192, 4).readInt32LE(), 1)[0] !== 128,
+};
 
 export const PYTHON_LAYOUTS: Readonly<Record<string, PythonLayout>> = {
   '3.8': BEFORE_3_11,
@@ -41,7 +45,8 @@ export const PYTHON_LAYOUTS: Readonly<Record<string, PythonLayout>> = {
   '3.12': { ...SINCE_3_12, hasRun: (read) => hasUsedCounter(read(192, 2 * read(16, 2).readUInt16LE())) },
   // The instruction RESUME at `_co_firsttraceable` replaces itself.
   '3.13': { ...SINCE_3_12, hasRun: (read) => read(200 + 2 * read(184, 4).readInt32LE(), 1)[0] !== 149 },
-  '3.14': { ...SINCE_3_12, hasRun: (read) => read(208 + 2 * read(192, 4).readInt32LE(), 1)[0] !== 128 },
+  '3.14': SINCE_3_14,
+  '3.15': SINCE_3_14,
 };
 
 /** The opcodes of 3.12 that are followed by a counter, and those that they turn into (PEP 659). */

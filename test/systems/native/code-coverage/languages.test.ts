@@ -77,8 +77,9 @@ const CASES = [
     title: python,
     file: 'store.py',
     tool: 'python3',
-    build: 'true',
-    start: `command: ${python} -S store.py`,
+    // The name of the copy has no version.
+    build: `${python} -m venv --without-pip --copies .venv`,
+    start: 'command: .venv/bin/python -S store.py',
     ran: [...BOTH, 'before_error', 'before_exit', 'before_signal'].sort(),
     never: 'never_called',
   })),
