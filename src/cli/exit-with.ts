@@ -25,7 +25,7 @@ export function exitWith(command: Promise<ExitStatus>, args: readonly string[]):
 }
 
 /** Prints an error to stderr, and returns the matching exit status. */
-function printError(error: unknown, args: readonly string[]): ExitStatus {
+export function printError(error: unknown, args: readonly string[]): ExitStatus {
   if (isUserError(error)) {
     // What a program has thrown is quoted with its line breaks, and indented so that no line passes for ours.
     const isThrown = error instanceof CustomProtocolError && error.cause !== undefined;
@@ -41,7 +41,7 @@ function printError(error: unknown, args: readonly string[]): ExitStatus {
     err.line('the working directory no longer exists; change to another one');
     return EXIT.badInput;
   }
-  err.line('This is a bug in Orrery. Please report it with these lines:');
+  err.line('This is a bug in Orrery. Keep these lines and your input files, which reproduce it:');
   err.line(cause instanceof Error ? (cause.stack ?? cause.message) : String(cause));
   const command =
     internalError?.command ?? [applicationCommand(), ...maskCredentials(args).map(quote)].join(' ');

@@ -94,9 +94,18 @@ for (const [mistake, source, message] of [
 ] as const)
   test(`${mistake} is reported with the file of the node`, async (t) => {
     const { status, stderr } = await prepare(t, source).run('create.conf --protocol node.ts');
-    t.is(status, 3);
+    t.is(status, /syntax|top level/.test(mistake) ? 3 : 1);
     t.regex(stderr, message);
   });
+
+test('an exception fails its testcase, and the others still run', async (t) => {
+  const { run } = prepare(t, [['this.count += 1;', 'null.x;']]);
+  const line = 'read.conf singlefailure.conf --protocol node.ts';
+  const [ran, graded] = [await run(line), await run(`grade ${line} --seeds 2`)];
+  t.deepEqual([ran.status, graded.status], [1, 1]);
+  t.regex(ran.stdout, /error in the node +read\n.*30\/30 +singlefailure/);
+  t.regex(graded.stdout, /0\/40.*30\/30.*tick 100.*node\.ts:\d+.*30\/70 points/s);
+});
 
 test('settings and scenarios that do not fit an own node are refused', async (t) => {
   const { folder, run } = prepare(t, []);

@@ -3,7 +3,7 @@ import { must } from '../../base/lib/assert.ts';
 import { catchError } from '../../base/lib/attempt.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { badInput, badUsage } from '../../base/os/user-error.ts';
-import { isMissed } from '../../check/points-table.ts';
+import { createGradedRow, createPointsTable, isMissed } from '../../check/points-table.ts';
 import { EXAMPLES_FOLDER, relativeToCwd } from '../../runner/open/examples.ts';
 import { InternalError } from '../../runner/open/internal-error.ts';
 import { loadTestcases } from '../../runner/open/load.ts';
@@ -14,6 +14,8 @@ import type { Testcase } from '../../runner/open/testcase.ts';
 import { formatGrades, type Grade } from '../../runner/report/terminal/grade.ts';
 import { gradeRun } from '../../runner/run/judge-run.ts';
 import { getPointsVerdict } from '../../runner/run/verdict.ts';
+import { sanitize } from '../../sim/trace/format/name.ts';
+import { LogGrader } from '../../store/course/run-grader.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 import { err, out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
@@ -66,6 +68,7 @@ function chooseExitStatus(grades: readonly Grade[]): ExitStatus {
 function gradeTestcase(testcase: Testcase, options: GradeOptions, progress: ProgressLine): Grade {
   /** For each claim (grading criterion), the number of seeds that missed it. */
   const missCounts = new Map<string, number>();
+  let runs = 0;
   let passedCount = 0;
   let worst: Grade['worst'] | undefined;
   for (let seed = options.firstSeed; seed < options.firstSeed + options.seedCount; seed += 1) {
@@ -73,7 +76,21 @@ function gradeTestcase(testcase: Testcase, options: GradeOptions, progress: Prog
     const run = InternalError.guard(command, () =>
       catchError(CustomProtocolError, () => gradeRun(testcase.build(seed))),
     );
-    if (run instanceof Error) throw badInput(`${run.message}\nto reproduce it: ${command}`);
+    runs += 1;
+    if (run instanceof Error) {
+      if (options.protocol === undefined || run.facts.isMachineBusy)
+        throw badInput(`${run.message}\nto reproduce it: ${command}`);
+      const claim = `the node runs without an error (${sanitize(run.message)})`;
+      const { total } = new LogGrader(must(testcase.build(seed).grading, 'a grading')).end();
+      missCounts.set(claim, 1);
+      worst = {
+        seed,
+        command,
+        points: createPointsTable([createGradedRow(claim, total, { violation: run.message })]),
+      };
+      // No seed can score less, and an endless loop would cost seconds in each.
+      break;
+    }
     const points = must(run.points, 'points of a classic testcase');
     // Criteria that were met are counted too, as zero, so that the map keeps the order of the points table.
     for (const row of points.rows)
@@ -89,7 +106,7 @@ function gradeTestcase(testcase: Testcase, options: GradeOptions, progress: Prog
   }
   return {
     testcase: testcase.name,
-    runs: options.seedCount,
+    runs,
     held: passedCount,
     worst: must(worst, 'the grade of at least one seed'),
     missed: [...missCounts].filter(([, seeds]) => seeds > 0).map(([claim, seeds]) => ({ claim, seeds })),

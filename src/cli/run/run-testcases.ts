@@ -13,6 +13,7 @@ import { runsServices } from '../../runner/run/scenario-kind.ts';
 import { dropSnapshots } from '../../runner/run/snapshots.ts';
 import { VERDICT_NAMES } from '../../runner/run/verdict.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
+import { printError } from '../exit-with.ts';
 import { formatPassedFinding } from '../format-passed-finding.ts';
 import { err, out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
@@ -65,10 +66,17 @@ export async function runTestcases(testcases: readonly Testcase[], options: RunO
       if (runsServices(scenario)) print([`  logs  ${options.trace ? folder : join(folder, NODE_LOGS)}`]);
       // The page of services also shows a run that an error has ended.
       if (runsServices(scenario)) await report();
-      throw error;
+      if (!scenario.protocol?.ownNode || error.facts.isMachineBusy) throw error;
+      printError(error, []);
+      return {
+        testcase: testcase.name,
+        verdict: 'broken',
+        score: 'error in the node',
+        digest: undefined,
+      } as const;
     });
     if (options.quiet && result.verdict !== 'holds') err.line(`${VERDICT_NAMES[result.verdict]}: ${command}`);
-    await report();
+    if (result.digest !== undefined) await report();
     if (testcase.kind !== 'classic') dropSnapshots(testcase.build(seed));
     if (testcases.length > 1) print(['']);
     results.push(result);

@@ -155,7 +155,8 @@ function createLoopError(
   facts: { readonly origin?: ErrorOrigin },
 ): CustomProtocolError {
   // Undefined means that the replayed tick finished. An empty string is a loop at an unknown location.
-  if (location === undefined) return new CustomProtocolError(MACHINE_BUSY_MESSAGE, facts);
+  if (location === undefined)
+    return new CustomProtocolError(MACHINE_BUSY_MESSAGE, { ...facts, isMachineBusy: true });
   const problem = `it is in an endless loop${location === '' ? '' : ` (${location})`}`;
   return new CustomProtocolError(problem, { kind: 'endless-loop', ...facts, place: location });
 }

@@ -63,7 +63,11 @@ export function formatRunFooter(
 }
 
 /** One line in the summary of several runs. */
-export type RunSummary = Pick<CommonResult, 'testcase' | 'verdict' | 'digest'> & { readonly score: string };
+export type RunSummary = Pick<CommonResult, 'testcase' | 'verdict'> & {
+  readonly score: string;
+  /** Undefined if an error has ended the run. */
+  readonly digest: CommonResult['digest'] | undefined;
+};
 
 /** Formats the summary printed after several runs, with one line per run. */
 export function formatSummary(results: readonly RunSummary[], paint: Paint): readonly string[] {
@@ -73,7 +77,7 @@ export function formatSummary(results: readonly RunSummary[], paint: Paint): rea
       { text: VERDICT_NAMES[result.verdict], paint: getVerdictPaint(result.verdict, paint) },
       { text: result.score, right: true },
       { text: result.testcase },
-      { text: result.digest.toString(), paint: paint.faint },
+      { text: result.digest?.toString() ?? '', paint: paint.faint },
     ]),
   );
 }
