@@ -12,7 +12,9 @@ export class InternalError extends Error {
   readonly command: string;
 
   constructor(cause: unknown, command: string) {
-    super(`a bug in Orrery; please report it with: ${command}`, { cause });
+    super(`a bug in Orrery; keep your input files and this command, which reproduce it: ${command}`, {
+      cause,
+    });
     this.command = command;
   }
 

@@ -53,7 +53,7 @@ export function describeEnd(reply: TracerReply, { command, limits }: ProgramPlan
 
 /** Formats the reply `tracer-crashed` of `tracer/crash.c`. */
 export function describeCrash({ detail, output }: TracerReply): string {
-  return `its tracer crashed with ${nameSignal(detail) ?? detail} (${output}); please report this bug in Orrery`;
+  return `its tracer crashed with ${nameSignal(detail) ?? detail} (${output}); this is a bug in Orrery, so keep the scenario and the seed`;
 }
 
 /** `removeSignalNames` restores the form that released keys and digests have. */

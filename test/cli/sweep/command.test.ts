@@ -163,7 +163,7 @@ test('a crash of the simulator ends a sweep with status 70 and a command that re
   const { status, stdout } = runApplication(args, folder, environment);
   t.is(status, 70, stdout);
   t.regex(stdout, /crash: Error: injected at #; 2 seeds: 1, 2\n +reproduce .*sound\.yaml --seed 1\n/);
-  t.regex(stdout, /please report it/);
+  t.regex(stdout, /keep the testcase and the seed/);
 });
 
 test('a run that an error ends prints the key that a sweep gives it', (t) => {

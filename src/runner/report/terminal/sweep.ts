@@ -235,7 +235,8 @@ function formatVerdict(
   const runsText = `${affectedCount === 0 ? '' : `${affectedCount} of `}${formatCount(runCount, 'run')}`;
   const text = `${verdict === 'crashed' ? verdict : VERDICT_NAMES[verdict]}: ${runsText}${remaining}${ending}`;
   if (verdict === 'holds') return paint.good(text);
-  if (verdict === 'crashed') return paint.bad(`${text}; a crash is a bug in Orrery, please report it`);
+  if (verdict === 'crashed')
+    return paint.bad(`${text}; a crash is a bug in Orrery, so keep the testcase and the seed`);
   return verdict === 'undecided' ? text : paint.bad(text);
 }
 

@@ -344,7 +344,7 @@ function errorFromHttpResult({ httpStatus, body }: HttpResult) {
 export function errorFromThrown(error: unknown, report: StoreOptions['reportError']) {
   if (error instanceof Problem) return createGrpcError(error.status, error.message);
   report(error);
-  return createGrpcError(500, 'internal error, a bug in Orrery: please report it with the log of this node');
+  return createGrpcError(500, 'internal error, a bug in Orrery: keep the request and the log of this node');
 }
 
 /** A stand-in for an HTTP response. It captures what the REST handler writes and passes that to `onReply`. */

@@ -81,6 +81,6 @@ export function sendError(response: ResponseWriter, error: unknown, report: (err
   report(error);
   sendProblem(
     response,
-    new Problem(500, 'Internal error', 'this is a bug in Orrery: please report it with the log of this node'),
+    new Problem(500, 'Internal error', 'this is a bug in Orrery: keep the request and the log of this node'),
   );
 }

@@ -12,6 +12,6 @@ for (const signal of ['SIGSEGV', 'SIGABRT'])
     process.kill(tracerPid, signal);
     t.is(
       runUntil(program, 1e9).ended,
-      `its tracer crashed with ${signal} (last system call: read); please report this bug in Orrery`,
+      `its tracer crashed with ${signal} (last system call: read); this is a bug in Orrery, so keep the scenario and the seed`,
     );
   });

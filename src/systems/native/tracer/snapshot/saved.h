@@ -183,7 +183,7 @@ __attribute__((format(printf, 2, 3))) _Noreturn void give_up(const char *remedy,
 #define DO_WITHOUT "configure it to do without that, or accept slower runs with --no-snapshot"
 #define CHECK_MACHINE "check ulimit -n and -u, free memory, and the room in TMPDIR"
 #define RAISE_WATCH_LIMITS "turn off its file watcher, or raise the limits in /proc/sys/fs/inotify"
-#define REPORT_IT "please report this bug in Orrery, and use --no-snapshot meanwhile"
+#define REPORT_IT "this is a bug in Orrery, so keep the scenario and the seed, and use --no-snapshot"
 void require(bool has_succeeded, const char *action);
 
 /* storage.c */
