@@ -27,9 +27,13 @@ export const ADVICE: Readonly<Record<Pattern, ByServer>> = {
       'Both requests find nothing, and the second insert breaks a unique index. Use an update with upsert.',
   },
   counter: {
-    ...forSql('Both requests count on from the same value. Let the database do the sum: SET n = n + 1.'),
-    mongodb: 'Both requests count on from the same value. Let the database do the sum, with $inc.',
-    redis: 'Both requests count on from the same value. Let Redis do the sum, with INCRBY.',
+    ...forSql(
+      'Both requests count on from the same value. Let the database do the sum, as in SET n = n - 1. If the code checks the value, put that check into the same UPDATE (AND n >= 1), and go on only if a row has changed.',
+    ),
+    mongodb:
+      'Both requests count on from the same value. Let the database do the sum, with $inc. If the code checks the value, put that check into the filter of the update, and go on only if it has matched.',
+    redis:
+      'Both requests count on from the same value. Let Redis do the sum, with INCRBY. If the code checks the value, check and change it in one script (EVAL).',
   },
   'stale-check': {
     ...forSql(

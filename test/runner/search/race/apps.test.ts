@@ -1,8 +1,8 @@
 import { needs, succeeds, TRACER } from '../../../needs.ts';
 import '../../../systems/servers/installed.ts';
 import { IS_SOAK } from '../../../soak.ts';
-import { APPS } from './apps.ts';
-import { searchForReal } from './recordings.ts';
+import { APPS, createScenario } from './apps.ts';
+import { search, searchForReal, withPlayer } from './recordings.ts';
 import { SERVERS } from './servers.ts';
 
 interface Sample {
@@ -52,3 +52,21 @@ for (const whole of APPS) {
     t.is(fixed.verdict, 'passed', fixed.text);
   });
 }
+
+for (const store of IS_SOAK ? (['redis', 'postgres', 'mongodb'] as const) : (['redis'] as const))
+  needs(TRACER, 'curl', SERVERS[store]).serial(
+    `with the advice for counters, ${store} sells the last seat once`,
+    async (t) => {
+      const race = (isFixed: boolean) => {
+        const scenario = createScenario(
+          { file: 'last-seat.cjs', stores: [store], flow: ['POST /tickets'], keys: [] },
+          isFixed,
+        );
+        Object.assign(scenario.services.app.env, { STORE: store, SEATS: isFixed ? 1 : 5 });
+        return withPlayer(scenario, (player) => search(player, { depth: 'quick' }));
+      };
+      const [buggy, fixed] = [await race(false), await race(true)];
+      t.regex(buggy.findings[0]?.advice ?? '', /do the sum.*If the code checks the value/, buggy.text);
+      t.is(fixed.verdict, 'passed', fixed.text);
+    },
+  );
