@@ -44,11 +44,12 @@ export function findObstacle(
 }
 
 /** The row of an action has no generator. */
-export function selectRow({ name, ...run }: RowRun, plan: Plan): readonly (readonly Step[])[] {
+export function selectRow({ name, isShort, ...run }: RowRun, plan: Plan): readonly (readonly Step[])[] {
   const generator = run.crashPoints
     ? atEachCrashPoint(plan.limits.kinds.includes('kill') ? 'kill' : 'crash')
     : listCatalogue(plan.limits.kinds).find((entry) => entry.name === name)?.generator;
-  return generator?.({ ...plan, ...run }).map((step) => [step]) ?? [];
+  const steps = generator?.({ ...plan, ...run }) ?? [];
+  return steps.filter(({ play }) => !isShort || play !== 'crash-points').map((step) => [step]);
 }
 
 /** Returns the steps of each round. Generators are dealt like cards, so that consecutive seeds soon have had them all. */

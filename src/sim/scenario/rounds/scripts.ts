@@ -15,6 +15,8 @@ export interface Scripts {
 export interface RowRun {
   readonly name: string;
   readonly attempt: number;
+  /** Leaves out the crash points. */
+  readonly isShort?: boolean;
   readonly crashPoints?: readonly CrashPoint[] | undefined;
 }
 
