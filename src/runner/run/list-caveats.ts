@@ -34,7 +34,7 @@ export function listCaveats(
 
 function describeGuess({ guess, outcome }: EventOf<'replied'>): readonly Caveat[] {
   if (guess === undefined) return [];
-  const { pattern, meanings, likelyMeaning, text, result } = guess;
+  const { widePattern: pattern = guess.pattern, meanings, likelyMeaning, text, result } = guess;
   const taken = { ok: 'a success', failed: 'a missing key', unknown: 'an error' }[outcome.kind];
   const example = result === undefined ? `${text}, which is taken for ${taken}` : text;
   const toItem = (meaning: string): string => `{ ${pattern}, means: ${meaning} }`;

@@ -188,6 +188,8 @@ export interface Guess {
   /** The fields of an item of `responses` that matches it, in YAML, and what that item could say. */
   readonly pattern: string;
   readonly meanings: readonly string[];
+  /** The pattern for people, which also matches the same error in another term. */
+  readonly widePattern?: string;
   readonly likelyMeaning: string;
   /** The request and the response, for people. */
   readonly text: string;

@@ -151,6 +151,20 @@ test('a printed pattern keeps a number that was constant, and a wide one hides n
   );
 });
 
+test('errors that differ only in their term are listed once, and those with other codes are not', (t) => {
+  const learned = learn('200 {"retcode":1,"term":1}', '200 %v', '404 {"retcode":2,"term":1}');
+  const list = (retcode, term) => {
+    const response = toResponse(`404 ${JSON.stringify({ retcode, term })}`);
+    return readResponse({}, { kind: 'read', key: 'k7' }, response, { learned }).guess.widePattern;
+  };
+  t.deepEqual(
+    [list(7, 3), list(7, 4), list(8, 4)],
+    [7, 7, 8].map((code) => `to: read, status: 404, json: { retcode: ${code} }`),
+  );
+  t.regex(list(2, 3), /retcode: 2/);
+  t.is(list(2, 3), list(2, 4));
+});
+
 test('a printed pattern keeps the result that follows a changed line', (t) => {
   const learned = learn('to node 1\nOK', '%v', 'NONE');
   const { guess } = readResponse({}, { kind: 'put', key: 'k7', value: VALUE }, toResponse('to node 2\nOK'), {

@@ -9,7 +9,7 @@ import { createResponseCase } from './response-case.ts';
 import type { ResponseGuess, StoreResponse } from './response-kind.ts';
 import type { Basis, RuleName } from './rules.ts';
 import { ERROR, findResult, RULES } from './rules.ts';
-import { listMeanings, suggestPattern } from './suggest-pattern.ts';
+import { listMeanings, suggestPattern, withoutDrifts } from './suggest-pattern.ts';
 
 export interface Reading {
   readonly rule: RuleName;
@@ -35,6 +35,9 @@ export function readResponse(
     const result = basis === 'guessed' ? findResult(given) : undefined;
     const guess = {
       pattern: suggestPattern(given),
+      ...(!given.isSuccess || (!like && !answer)
+        ? { widePattern: suggestPattern(withoutDrifts(given)) }
+        : {}),
       meanings: listMeanings(given),
       likelyMeaning: nameMeaning(answer ?? (result && seemsResult(given) ? result : undefined)),
       ...(result && { result }),

@@ -3,7 +3,7 @@
 import type { Json } from '../../../base/lib/json.ts';
 import type { StatedResponse } from '../../scenario/store-api.ts';
 import { canMissKey } from '../../scenario/store-api.ts';
-import { isInteger, listChanges, nameMember, TOKEN } from './details.ts';
+import { isInteger, listChanges, listDetails, mayDenyValue, nameMember, TOKEN } from './details.ts';
 import type { ResponseCase } from './response-case.ts';
 import { isFreeText, isJsonDocument, listJsonMembers, listLines, maskLine } from './response-kind.ts';
 import { findJsonField } from './templates.ts';
@@ -44,6 +44,23 @@ export function suggestPattern(given: ResponseCase): string {
       ? `json: { ${fields.join(', ')} }`
       : `body: ${JSON.stringify(generalize(chooseText(given), given))}`;
   return `to: ${name}${status}, ${condition}`;
+}
+
+/** Keeps the numbers out of a pattern that have only moved on since the baseline, as a term does. A code stays as it is. */
+export function withoutDrifts(given: ResponseCase): ResponseCase {
+  const { response, learned } = given;
+  const usual = Object.values(learned?.details ?? {}).flat();
+  const isCode = (name: string): boolean => mayDenyValue({ name, value: '', isDrift: false });
+  const names = listChanges(response, usual).flatMap(({ name, value, isDrift }) =>
+    isDrift && isInteger(value) && !isCode(name) ? name : [],
+  );
+  const kept = listDetails(response).filter(({ name }) => !names.includes(name));
+  const telling = kept.filter(
+    ({ name, value }) => !isInteger(value) || isCode(name) || isTelling(value, given),
+  );
+  return names.length === 0 || telling.length === 0
+    ? given
+    : { ...given, changes: telling.map((one) => ({ ...one, isDrift: false })) };
 }
 
 /** Returns none unless fields can tell the response from the learned ones. */
