@@ -43,6 +43,7 @@ export const gradeCommand = defineCommand({
       .option('protocol', protocolFlag)
       .option('time', textFlag('stores: time for each, unless --seeds is given', 'the whole table, or 1m'))
       .option('rows', textFlag('stores: names of rows, separated by commas, or promised', 'all rows'))
+      .option('fail-fast', switchFlag('stores: stop at the first broken promise that is not accepted'))
       .option('workers', textFlag('stores: number of worker processes', 'one per core'))
       .option('queue', textFlag('stores: URL of Redis, to grade on the machines that run worker'))
       .option('snapshot', snapshotFlag)
@@ -62,11 +63,11 @@ export const gradeCommand = defineCommand({
       .example('$0 grade --log dbg.log --as read', 'grade a log that another program wrote')
       .example('$0 grade --log class --csv', 'grade the logs of a class'),
   run: async ({ testcases = [], seeds, from, out, json, csv, color, ...flags }) => {
-    const { log, as, nodes, strict, time, rows, workers, queue, accepted } = flags;
+    const { log, as, nodes, strict, time, rows, workers, queue, accepted, 'fail-fast': failsFast } = flags;
     const protocol = parseProtocolFlag(flags.protocol);
     const seedOptions = parseSeedFlags(seeds ?? DEFAULT_SEEDS, from);
     const { findStores } = await import('../../runner/open/stores.ts');
-    const prefersStores = [time, rows, workers, queue, accepted, csv].some(Boolean);
+    const prefersStores = [time, rows, workers, queue, accepted, csv, failsFast].some(Boolean);
     const stores = (log ?? protocol) === undefined ? findStores(testcases, warn, { prefersStores }) : [];
     if (stores.length > 0) {
       rejectFlags({ as, nodes, strict }, '--log');
@@ -78,13 +79,14 @@ export const gradeCommand = defineCommand({
         rowNames: rows?.split(',').map((name) => name.trim()),
         workers: parseWorkerCount(workers, queue),
         queue,
+        failsFast,
         format: chooseFormat({ json, csv }),
         outFolder: out,
         accepted,
         color,
       });
     }
-    rejectFlags({ time, rows, workers, queue, accepted }, 'the scenario of a store');
+    rejectFlags({ time, rows, workers, queue, accepted, 'fail-fast': failsFast }, 'the scenario of a store');
     if (log !== undefined) {
       rejectFlags({ protocol }, 'testcases, and not with --log');
       if (testcases.length > 0) throw badUsage('--log grades logs; give no testcases with it');

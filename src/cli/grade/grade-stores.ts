@@ -1,16 +1,23 @@
 import { formatCount } from '../../base/lib/words.ts';
 import type { ExitStatus } from '../../base/os/exit-status.ts';
+import { applicationCommand } from '../../base/os/home.ts';
+import { quotePath } from '../../base/os/quote.ts';
 import type { GradeSearch } from '../../runner/drive/grade-search.ts';
 import { DEFAULT_TIME_MS, gradeStores } from '../../runner/drive/grade-search.ts';
 import { formatJson } from '../../runner/drive/result-files.ts';
 import type { NamedStore } from '../../runner/open/stores.ts';
 import { failsStore, listCauses, summarizeCause } from '../../runner/report/grade/causes.ts';
+import { reportCrashPoints } from '../../runner/report/grade/crash-points.ts';
 import { createGrid, summarizeRow } from '../../runner/report/grade/grid.ts';
+import type { StoreTable } from '../../runner/report/grade/report.ts';
 import { formatGradeReport, formatGrid } from '../../runner/report/grade/terminal.ts';
 import { formatGradeCsv } from '../../runner/report/grade/text-files.ts';
 import { formatBaseline } from '../../runner/report/terminal/baseline.ts';
 import { formatHeadline } from '../../runner/report/terminal/run.ts';
+import { AIMED } from '../../runner/search/grade/grade-store.ts';
+import { OWN_ROUNDS } from '../../runner/search/grade/situations.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';
+import { DEFAULT_OUT } from '../flags.ts';
 import { err } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import type { SearchFlags } from '../search-console.ts';
@@ -20,19 +27,18 @@ import { withQueue } from '../sweep/search-queue.ts';
 
 export interface StoreGradeOptions
   extends SearchFlags,
-    Pick<GradeSearch, 'firstSeed' | 'seedCount' | 'rowNames'> {
+    Pick<GradeSearch, 'firstSeed' | 'seedCount' | 'rowNames' | 'failsFast'> {
   readonly format: 'json' | 'csv' | 'text';
 }
 
 const LOG_INTERVAL_MS = 10_000;
-const LONG_RUN_MS = 30_000;
 
 /** Implements `grade` for the scenarios of stores. On a terminal, the table fills in as the results come. */
 export async function printStoreGrades(
   stores: readonly NamedStore[],
   options: StoreGradeOptions,
 ): Promise<ExitStatus> {
-  const { format, outFolder, firstSeed, seedCount, rowNames, queue } = options;
+  const { format, outFolder, firstSeed, seedCount, rowNames, queue, failsFast = false } = options;
   // A wrong address is an error of the command, and not of each store.
   if (queue !== undefined) (await connectToRedis(checkQueueUrl(queue))).close();
   const paint = await choosePaint(options.color);
@@ -47,48 +53,73 @@ export async function printStoreGrades(
     err.clearProgress();
     err.lines(lines);
   };
-  /** A log also says when a run takes long. On a terminal, that would replace the table. */
+  /** What was last said of each row and each earlier cause. */
+  const said = new Map<string, string>();
+  const announceChange = (subject: string, state: string, line: string): void => {
+    if (said.get(subject) !== state) announce(sanitize(`  ${line}`));
+    said.set(subject, state);
+  };
+  let grid: readonly string[] = [];
   const showProgress = (text: string): void => {
     const startMs = performance.now();
-    settings.onProgress?.(() => {
-      const nowMs = performance.now();
-      return nowMs - startMs < LONG_RUN_MS || err.isTerminal
-        ? text
-        : `  still running, ${(Math.floor(nowMs / LONG_RUN_MS) * LONG_RUN_MS) / 1000} s so far`;
-    });
+    settings.onProgress?.(() =>
+      [...grid, `  ${sanitize(text)}, ${Math.round((performance.now() - startMs) / 1000)} s so far`].join(
+        '\n',
+      ),
+    );
   };
   const search: GradeSearch = {
-    ...{ ...settings, outFolder, firstSeed, seedCount, rowNames },
+    ...{ ...settings, outFolder, firstSeed, seedCount, rowNames, failsFast },
     withWorkers: (testcase, seed, run) =>
       withQueue(options, { search: 'grade', testcase, seed }, waiting, run),
-    onStart: (name, { scenario, plannedRuns }, earlierCauses) => {
+    onStart: (name, { scenario, rows }, earlierCauses) => {
       announced.clear();
-      showProgress('');
+      said.clear();
+      grid = [];
       terminal.print([
         formatHeadline(name, scenario.title, scenario.seed, paint),
         ...formatBaseline(scenario),
       ]);
       const place = `${sanitize(name)}, store ${stores.findIndex((store) => store.name === name) + 1} of ${stores.length}: `;
+      const rowCount = rows.filter(({ situation }) => !situation.obstacle).length;
       if (!err.isTerminal)
-        err.line(`  ${stores.length > 1 ? place : ''}${formatCount(plannedRuns, 'run')} planned so far`);
+        err.line(`  ${stores.length > 1 ? place : ''}${formatCount(rowCount, 'row')} planned`);
       if (earlierCauses > 0) err.line(`  first looking for ${formatCount(earlierCauses, 'earlier cause')}`);
     },
-    onRun: (table, row, plannedRuns) => {
+    onBegin: (row, work) => {
+      const { tried = [], untried = [] } = reportCrashPoints(row) ?? {};
+      const points =
+        untried.length > 0 ? `, after ${tried.length} of ${tried.length + untried.length} crash points` : '';
+      const run = `run ${row.runs.length + row.repeats.length + 1}`;
+      const own = row.needsShortRun ? 'plain restarts' : run + points;
+      const texts = {
+        own,
+        saved: `${run}, with saved faults`,
+        blame: 'looking for the decisive crash point',
+      };
+      showProgress(`${row.situation.title}: ${texts[work]}`);
+    },
+    onRun: (table, row) => {
       for (const { first } of listCauses(table)) {
         const id = first.diagnosis?.id ?? first.key;
+        const news = `${first.seenBefore ? 'still there' : 'found'} in "${first.situation}": ${summarizeCause(first)}`;
+        if (first.seenBefore && !failsStore(first)) announceChange(`cause ${id}`, 'seen', news);
         if (!failsStore(first) || announced.has(id)) continue;
-        const line = sanitize(`  found in "${first.situation}": ${summarizeCause(first)}`);
+        const line = sanitize(`  ${news}`);
         const isAlike = [...announced.values()].includes(line);
         announce(isAlike ? `${line}; ${sanitize(first.text)}` : line, `      ${first.command}`);
         announced.set(id, line);
       }
-      showProgress('');
-      if (err.isTerminal) return err.showProgress(['', ...formatGrid(createGrid(table), paint)].join('\n'));
-      const count = `${table.rows.reduce((sum, { runs }) => sum + runs, 0)} of ${plannedRuns} runs`;
+      for (const { summary, runs } of table.unseen)
+        if (runs > 0)
+          announceChange(summary, 'unseen', `not seen in ${formatCount(runs, 'run')} so far: ${summary}`);
+      if (err.isTerminal) grid = ['', ...formatGrid(createGrid(table), paint)];
+      if (!row?.runs) return;
+      if (row.name === AIMED) showProgress(`${row.title}: run ${row.runs + 1}`);
       const { text, tone } = summarizeRow(table, row);
-      if (row.runs === 1)
-        err.lines([`  ${row.title}: ${tone === 'warning' ? 'not decided yet' : text} (${count})`]);
-      else showProgress(`  ${sanitize(table.name)}: ${count}`);
+      const state = tone === 'warning' ? 'not decided yet' : text;
+      if (!err.isTerminal)
+        announceChange(row.name, state, `${row.title}: ${state} (${formatCount(row.runs, 'run')})`);
     },
     onPromisedDone: () =>
       announce(
@@ -98,10 +129,27 @@ export async function printStoreGrades(
   };
   const { report, page } = await terminal.attend(() => gradeStores(stores, search), LOG_INTERVAL_MS);
   terminal.printResult(
-    formatGradeReport(report, page, paint),
+    formatGradeReport(report, page, paint, (table) => formatCheck(table, options)),
     format === 'csv' ? formatGradeCsv(report) : formatJson(report),
   );
   terminal.warnOfAcceptedKeys();
   if (bugs.length > 0) throw bugs[0];
   return EXIT_BY_SEARCH_VERDICT[report.verdict];
+}
+
+/** Gives the command that checks the fix of the first bug. `--rows` cannot choose a mixed or aimed row. */
+function formatCheck(
+  table: StoreTable,
+  { outFolder, accepted, firstSeed }: StoreGradeOptions,
+): readonly string[] {
+  const { first } = listCauses(table).find((cause) => failsStore(cause.first)) ?? {};
+  const row = table.rows.find(({ title }) => title === first?.situation);
+  const words = [
+    `${applicationCommand()} grade ${quotePath(table.file)} --fail-fast --seeds 1`,
+    firstSeed !== undefined && firstSeed !== 1 && `--from ${firstSeed}`,
+    (!row?.mixes || row.name === OWN_ROUNDS) && `--rows ${row?.name}`,
+    outFolder !== DEFAULT_OUT && `--out ${quotePath(outFolder)}`,
+    accepted && `--accepted ${quotePath(accepted)}`,
+  ];
+  return first ? [sanitize(`  check a fix of (${first.number}): ${words.filter(Boolean).join(' ')}`)] : [];
 }

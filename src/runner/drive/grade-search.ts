@@ -15,24 +15,30 @@ import type { GradedStore, GradeReport, StoreTable, TableRow } from '../report/g
 import { createGradeReport } from '../report/grade/report.ts';
 import { formatGradeMarkdown } from '../report/grade/text-files.ts';
 import { pageParts } from '../report/pages/page-parts.ts';
-import { type GradingOptions, StoreGrading } from '../search/grade/grade-store.ts';
+import { StoreGrading } from '../search/grade/grade-store.ts';
+import type { GradingOptions } from '../search/grade/grader.ts';
 import type { Row } from '../search/grade/row.ts';
-import { chooseRetries, readRetries, retryFindings, saveFindings } from './grade-retries.ts';
+import { placeFindings, readFindings, saveFindings } from './grade-findings.ts';
 import { toGrader } from './grade-tasks.ts';
 import { measureBaselines } from './measure-baselines.ts';
+import { readNearFinding } from './read-finding.ts';
 import { formatJson, OUT_ADVICE } from './result-files.ts';
 import { saveCoverage } from './save-coverage.ts';
 import type { SearchSettings } from './settings.ts';
 import { createWorkers } from './task-workers.ts';
 
-export interface GradeSearch extends SearchSettings, Pick<GradingOptions, 'rowNames' | 'onPromisedDone'> {
+export interface GradeSearch
+  extends SearchSettings,
+    Pick<GradingOptions, 'rowNames' | 'onBegin' | 'onPromisedDone'> {
   readonly outFolder: string;
   /** By default, the seed of each scenario. */
   readonly firstSeed: number | undefined;
   readonly seedCount: number | undefined;
+  /** Whether the grading of a store ends at its first broken promise that is not accepted. */
+  readonly failsFast?: boolean;
   readonly onStart: (name: string, grading: StoreGrading, earlierCauses: number) => void;
-  /** @param row the one that has had another run */
-  readonly onRun: (table: StoreTable, row: TableRow, plannedRuns: number) => void;
+  /** @param row the one that has had another run, if the table shows it */
+  readonly onRun: (table: StoreTable, row: TableRow | undefined) => void;
   /** Called when an internal error has ended the grading of one of several stores. */
   readonly onBug: (error: unknown) => void;
   /** Calls `run` with the settings that say where the runs of a store take place. */
@@ -55,7 +61,7 @@ export async function gradeStores(
   const folder = join(root, stores.length === 1 ? (stores[0]?.name ?? '') : '');
   const page = join(folder, 'index.html');
   const graded = stores.map(
-    (store): GradedStore => ({ ...store, ...readRetries(store, root), isFinished: false }),
+    (store): GradedStore => ({ ...store, ...readFindings(store, root), isFinished: false }),
   );
   const parts = pageParts();
   const save = (): GradeReport => {
@@ -68,16 +74,26 @@ export async function gradeStores(
   };
   for (const [index, entry] of graded.entries()) {
     if (search.signal?.aborted) break;
+    const stop = new AbortController();
+    const signal = search.failsFast
+      ? AbortSignal.any([stop.signal, search.signal ?? stop.signal])
+      : search.signal;
     const onRun = ({ situation }: Row): void => {
       const table = must(save().stores[index], 'a table');
       const row = table.rows.find(({ name }) => name === situation.name);
-      search.onRun(table, must(row, 'a row'), must(entry.grading, 'a grading').plannedRuns);
+      search.onRun(table, row);
+      if (search.failsFast && table.verdict === 'failed') stop.abort();
     };
     clearCodeFacts();
     try {
-      await gradeStore(entry, search, onRun);
+      await gradeStore(entry, { ...search, signal }, onRun);
+      if (signal?.aborted)
+        entry.grading?.remarks.push(
+          stop.signal.aborted ? '--fail-fast has ended the grading' : 'the grading was interrupted',
+        );
     } catch (error) {
       if (search.signal?.aborted) break;
+      if (stop.signal.aborted) continue;
       // One store of a class that cannot run must not cost the others their tables.
       if (stores.length === 1) throw error;
       entry.error = isUserError(error) ? error.message : `a bug in Orrery has ended the grading: ${error}`;
@@ -91,8 +107,8 @@ export async function gradeStores(
 }
 
 async function gradeStore(store: GradedStore, search: GradeSearch, onRun: (row: Row) => void): Promise<void> {
-  const { name, file } = store;
-  const { signal, seedCount, timeLimitMs, rowNames, onPromisedDone } = search;
+  const { name, file, earlier = [] } = store;
+  const { signal, seedCount, timeLimitMs, rowNames, onBegin, onPromisedDone } = search;
   const budget = new Budget(timeLimitMs ?? DEFAULT_TIME_MS, signal);
   const startMs = performance.now();
   const { testcase, swarm } = loadStore(file);
@@ -104,7 +120,7 @@ async function gradeStore(store: GradedStore, search: GradeSearch, onRun: (row: 
   const predecessor = await measureBaselines([testcase], { signal });
   const scenario = testcase.build(firstSeed);
   const grade = async (settings: SearchSettings): Promise<void> => {
-    const workers = createWorkers('grade', testcase, firstSeed, settings, predecessor);
+    const workers = createWorkers('grade', testcase, firstSeed, { ...settings, signal }, predecessor);
     store.swarm = swarm;
     const options: GradingOptions = {
       graders: workers.map((worker) => toGrader(worker, file, join(search.outFolder, 'grade', name))),
@@ -114,22 +130,17 @@ async function gradeStore(store: GradedStore, search: GradeSearch, onRun: (row: 
       fillsTable: timeLimitMs === undefined || seedCount !== undefined,
       signal,
       accepted: search.getAccepted(file),
+      earlier,
+      onBegin,
       onRun,
       rowNames,
       onPromisedDone,
     };
     try {
       store.grading = new StoreGrading(scenario, options);
-      const retries = chooseRetries(store, store.grading);
-      search.onStart(name, store.grading, retries.length);
-      // Retries may take half of a stated time.
-      await retryFindings(store, retries, testcase, {
-        ...search,
-        ...options,
-        budget: new Budget(timeLimitMs && budget.leftMs / 2, signal),
-      });
+      placeFindings(earlier, store.grading, (path, warn) => readNearFinding(path, testcase, warn));
+      search.onStart(name, store.grading, earlier.filter(({ places }) => places.length > 0).length);
       await store.grading.run();
-      if (budget.isStopped) store.grading.remarks.push('the grading was interrupted');
     } finally {
       for (const worker of workers) worker.close();
     }

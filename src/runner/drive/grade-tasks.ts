@@ -22,11 +22,13 @@ import { describeServicesRun, toShownRun } from '../report/pages/describe-servic
 import { formatHash } from '../run/failure-identity.ts';
 import { dropSnapshots } from '../run/snapshots.ts';
 import { shortenKey } from '../search/accepted/failure-key.ts';
+import { withRoundsPlan } from '../search/explore/rounds/plan.ts';
 import type { Trial } from '../search/explore/trial.ts';
 import { withTrial } from '../search/explore/trial.ts';
+import { blameCrashPoint, type CrashEvidence, examineCrashes } from '../search/grade/blame-crash-point.ts';
 import { diagnose } from '../search/grade/diagnose.ts';
-import type { Grader, RowResult, RowTask } from '../search/grade/grade-store.ts';
 import { type AimedResult, runAimed, runGraded } from '../search/grade/graded-run.ts';
+import type { Grader, RowResult, RowTask } from '../search/grade/grader.ts';
 import type { SavedFailure } from '../search/grade/row.ts';
 import { isSameFailure } from '../search/grade/row.ts';
 import type { RecordedFailure } from '../search/grade/run-failure.ts';
@@ -38,16 +40,22 @@ type Destination = Readonly<Record<'cwd' | 'scenario' | 'file' | 'command', stri
 type RowReply = RowResult & { readonly finding?: string | undefined };
 
 type GradeTask =
+  | { readonly crashes: CrashEvidence }
   | { readonly row: RowTask; readonly destination: Destination }
   | { readonly trial: Trial; readonly choice: RoundChoice; readonly expectations: readonly Expectation[] };
 
-type GradeExecutor = Executor<GradeTask, RowReply | AimedResult>;
+type GradeExecutor = Executor<GradeTask, RowReply | AimedResult | Awaited<ReturnType<Grader['blame']>>>;
 
 export function createGradeExecutor(testcase: Testcase, seed: number): GradeExecutor {
   return {
     run: (task) =>
       runInMacrotask(() => {
         if ('row' in task) return runRow(testcase, task.row, task.destination);
+        if ('crashes' in task) {
+          const { seed, schedule, expectations } = task.crashes;
+          const played = withRoundsPlan(testcase.build(seed), { kind: 'repeated', schedule });
+          return { summary: blameCrashPoint({ ...played, expectations }, task.crashes) };
+        }
         const { trial, choice, expectations } = task;
         return runAimed({ ...build(testcase, trial.seed, choice), expectations }, trial);
       }),
@@ -71,6 +79,7 @@ export function toGrader(executor: GradeExecutor, scenario: string, folder: stri
     },
     runTrial: (trial, choice, expectations) =>
       executor.run({ trial, choice, expectations }) as Promise<AimedResult>,
+    blame: (crashes) => executor.run({ crashes }) as ReturnType<Grader['blame']>,
   };
 }
 
@@ -80,7 +89,7 @@ function build(testcase: Testcase, seed: number, choice: RoundChoice | undefined
 
 function runRow(
   testcase: Testcase,
-  { name, seed, choice, trial, known, isBrief = false, knownCauses = [] }: RowTask,
+  { name, seed, choice, trial, known }: RowTask,
   destination: Destination,
 ): RowReply {
   const scenario = build(testcase, seed, choice);
@@ -101,10 +110,15 @@ function runRow(
   };
   return {
     grade: result.grade,
-    failures: failures.map((failure) => ({
-      ...describeForPage(failure, destination),
-      diagnosis: diagnose(failure, { isBrief, knownCauses }),
-    })),
+    failures: failures.map((failure) => {
+      const { run, checker } = failure;
+      const { rows = [] } = run.outcome instanceof Error ? {} : run.outcome.judged;
+      const { witness } = rows.find((row) => row.checker === checker) ?? {};
+      return {
+        ...describeForPage(failure, destination),
+        ...examineCrashes(run, checker, witness, diagnose(failure)),
+      };
+    }),
     finding: failures[0] && formatFinding(failures[0], origin, destination),
   };
 }

@@ -59,7 +59,7 @@ needs('redis-server').serial(
     t.like(local, { status: 1, stores: [{ verdict: 'failed' }, { verdict: 'undecided' }] });
     t.like(local.stores[0]?.codeCoverage, { files: [{ file: 'ann/store.js' }], notMeasured: [] });
     const remote = grade('--queue', url);
-    await remote.waitFor(/ann, store 1 of 2: \d+ runs planned.*\(1 of \d+ runs\)/s);
+    await remote.waitFor(/ann, store 1 of 2: \d+ rows planned.*no fault: .* \(1 run\)/s);
     lost.child.kill('SIGKILL');
     await remote.waitFor(/is silent/);
     t.deepEqual(await collect(remote), local);

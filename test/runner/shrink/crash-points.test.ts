@@ -5,7 +5,7 @@ import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
 import { findFailures } from '../../../src/runner/explain/identity/failures.ts';
 import { watchRun } from '../../../src/runner/explain/observe-run.ts';
 import { loadTestcase } from '../../../src/runner/open/load.ts';
-import { blameCrashPoint } from '../../../src/runner/search/grade/blame-crash-point.ts';
+import { blameCrashPoint, examineCrashes } from '../../../src/runner/search/grade/blame-crash-point.ts';
 import { findDecisiveCrash } from '../../../src/runner/shrink/crash-points.ts';
 import { shrink } from '../../../src/runner/shrink/shrink.ts';
 import { runApplication } from '../../cli/application.ts';
@@ -40,8 +40,9 @@ async function fail(file: string, checker = 'acknowledged-writes') {
   await runInMacrotask(() => testcase.measureHere?.());
   const scenario = testcase.build(1);
   const [failure] = await runInMacrotask(() => findFailures(scenario, checker));
-  const blame = () => runInMacrotask(() => blameCrashPoint(watchRun(scenario), checker, failure.row.witness));
-  return { scenario, failure, blame };
+  const examine = (id) => examineCrashes(watchRun(scenario), checker, failure.row.witness, { id });
+  const blame = () => runInMacrotask(() => blameCrashPoint(scenario, examine('lost').crashes));
+  return { scenario, failure, examine, blame };
 }
 
 test('many crashes shrink to one act with one point', async (t) => {
@@ -54,6 +55,13 @@ test('many crashes shrink to one act with one point', async (t) => {
 test('the cause of a loss names the decisive crash', async (t) => {
   const { blame, failure } = await fail(writeStore(t));
   t.is(await blame(), `${SENTENCE}; ${failure.row.witness.lostCount} acknowledged writes are lost`);
+});
+
+test('a stop at the call that removes the last copy is blamed without another run', async (t) => {
+  const { examine } = await fail(writeStore(t));
+  const { diagnosis, crashes } = await runInMacrotask(() => examine('removed'));
+  t.regex(`${diagnosis.summary}`, new RegExp(`^${SENTENCE}; `));
+  t.is(crashes, undefined);
 });
 
 test('if a later crash loses more writes, the cause counts those of the whole run', async (t) => {

@@ -43,7 +43,7 @@ export function listCauses(table: StoreTable): readonly Cause[] {
     const kind = failsStore(first) ? 'bug' : 'tolerated';
     const history = failures.some((one) => one.seenBefore) ? 'still there: ' : 'new: ';
     const places = failures.map(
-      (one) => `${one.situation} (${one.number}${one.retried ? ', only in a retry' : ''})`,
+      (one) => `${one.situation} (${one.number}${one.retried ? ', only with saved faults' : ''})`,
     );
     const others = failures.slice(MAX_NAMED_ROWS).map((one) => one.number);
     const more = others.length > 0 ? `; also (${others.join(', ')})` : '';
@@ -81,7 +81,6 @@ function describeFailure(
     checker,
     cause,
     situation,
-    retried,
     diagnosis: { decisiveStep, steps = [], errors = [] } = {},
   } = failure;
   const { model } = rows.find(({ title }) => title === situation) ?? {};
@@ -92,7 +91,7 @@ function describeFailure(
     ...(read ? [] : [text + quote]),
     ...steps,
     ...errors.map(shortenQuote),
-    ...(column === 'reads' && model && !retried ? [`the reads were ${model} at best`] : []),
+    ...(column === 'reads' && model ? [`the reads were ${model} at best`] : []),
   ];
   return { decisive: decisiveStep ?? read ?? text + quote, details };
 }

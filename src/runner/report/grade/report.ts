@@ -9,8 +9,8 @@ import { maskSecrets } from '../../../base/os/secrets.ts';
 import type { NamedStore } from '../../open/stores.ts';
 import type { Column } from '../../search/grade/checks.ts';
 import { COLUMNS, findPromise } from '../../search/grade/checks.ts';
+import type { EarlierCause } from '../../search/grade/earlier-cause.ts';
 import type { StoreGrading } from '../../search/grade/grade-store.ts';
-import { hasSameCause, type Retry } from '../../search/grade/retry.ts';
 import type { CellVerdict, Row, RowFailure } from '../../search/grade/row.ts';
 import type { CodeCoverage } from '../code-coverage.ts';
 import { describeAdvice, formatAdvice, listPromisingLines } from './advice.ts';
@@ -27,7 +27,7 @@ type StoreVerdict = 'passed' | 'failed' | 'undecided';
 export interface StoreTable extends NamedStore {
   /** By the promised cells alone. */
   readonly verdict: StoreVerdict;
-  /** Why the store could not be run. */
+  /** Why the store could not be run, or got no fault. */
   readonly error?: string | undefined;
   /** Set if it could not be started, written or read, so that no fault was tried. */
   readonly neverServed: boolean;
@@ -90,7 +90,7 @@ export interface TableFailure
   readonly accepted: boolean;
   /** Whether the scenario expects its checker to fail. */
   readonly expected: boolean;
-  /** Set if only the retry of an earlier finding has shown it. It is then in no cell. */
+  /** Set if only the saved faults of an earlier finding have shown it. */
   readonly retried: boolean;
   /** Whether the previous grading had its cause. Absent in a first grading. */
   readonly seenBefore?: boolean | undefined;
@@ -105,8 +105,8 @@ export interface GradedStore extends NamedStore {
   error?: string;
   codeCoverage?: CodeCoverage | undefined;
   /** Absent in a first grading. */
-  retries?: readonly Retry[] | undefined;
-  retryNotes?: readonly string[];
+  earlier?: readonly EarlierCause[] | undefined;
+  notes?: readonly string[];
 }
 
 /** Returns the report, and the compressed run of each failure in the order of their numbers. */
@@ -114,10 +114,7 @@ export function createGradeReport(
   stores: readonly GradedStore[],
   isStopped: boolean,
 ): { readonly report: GradeReport; readonly timelines: readonly string[] } {
-  // Retries come last, so that they change no number in any table.
-  const failures = [...stores.flatMap(listInRows), ...stores.flatMap(listOnlyRetried)].map(
-    ({ failure }) => failure,
-  );
+  const failures = stores.flatMap(listInRows).map(({ failure }) => failure);
   const tables = stores.map((store) => createTable(store, (failure) => failures.indexOf(failure) + 1));
   const has = (verdict: StoreVerdict): boolean => tables.some((table) => table.verdict === verdict);
   const report = {
@@ -131,28 +128,15 @@ export function createGradeReport(
   };
 }
 
-function listInRows({ grading }: GradedStore): Retry['found'] {
-  return (grading?.rows ?? []).flatMap(({ failures, situation: { title, isPromised } }) =>
+function listInRows({
+  grading,
+}: GradedStore): readonly { failure: RowFailure; title: string; isPromised: boolean }[] {
+  return (grading?.shownRows ?? []).flatMap(({ failures, situation: { title, isPromised } }) =>
     COLUMNS.flatMap((column) => failures.filter((failure) => failure.column === column)).map((failure) => ({
       failure,
       title,
       isPromised,
     })),
-  );
-}
-
-/** Returns the failures of retries that add a cause, or that show a known cause to break a promise. */
-function listOnlyRetried(store: GradedStore): Retry['found'] {
-  const found = store.retries?.flatMap((retry) => retry.found) ?? [];
-  const all = [...listInRows(store), ...found];
-  const fails = ({ failure, isPromised }: Retry['found'][number]): boolean =>
-    isPromised && failure.breaksPromise && !failure.isAccepted;
-  return found.filter(
-    (one) =>
-      one ===
-      all.find(
-        (other) => other.failure.diagnosis?.id === one.failure.diagnosis?.id && (fails(other) || !fails(one)),
-      ),
   );
 }
 
@@ -162,27 +146,22 @@ function chooseVerdict(hasFailed: boolean, isOpen: boolean): StoreVerdict {
 }
 
 function createTable(store: GradedStore, getNumber: (failure: RowFailure) => number): StoreTable {
-  const { name, file, grading, swarm, error, isFinished, retries, retryNotes = [] } = store;
-  const { rows = [], scenario, unreachedGoals: unreached = [], remarks = [] } = grading ?? {};
-  const inRows = listInRows(store);
-  const all = [...inRows, ...(retries ?? []).flatMap(({ found }) => found)].map(({ failure }) => failure);
-  const listAgain = ({ earlier }: Retry): readonly RowFailure[] =>
-    all.filter((failure) => earlier.some((one) => hasSameCause(one, failure)));
-  const failures = [...inRows, ...listOnlyRetried(store)].map(
-    ({ failure, title, isPromised }, index): TableFailure => {
-      const { column, checker, key, text, cause, command, steps, diagnosis } = failure;
-      return {
-        number: getNumber(failure),
-        situation: title,
-        promised: isPromised && failure.breaksPromise,
-        accepted: failure.isAccepted,
-        expected: scenario?.expectations.find((named) => named.checker === checker)?.wanted === 'broken',
-        retried: index >= inRows.length,
-        seenBefore: retries?.flatMap(listAgain).some((one) => one.diagnosis?.id === diagnosis?.id),
-        ...{ column, checker, key, text, cause, file: failure.file, command, steps, diagnosis },
-      };
-    },
-  );
+  const { name, file, grading, swarm, error = grading?.obstacle, isFinished, earlier, notes = [] } = store;
+  const { shownRows: rows = [], scenario, unreachedGoals: unreached = [], remarks = [] } = grading ?? {};
+  const seen = earlier?.flatMap((cause) => cause.seen);
+  const failures = listInRows(store).map(({ failure, title, isPromised }): TableFailure => {
+    const { column, checker, key, text, cause, command, steps, diagnosis } = failure;
+    return {
+      number: getNumber(failure),
+      situation: title,
+      promised: isPromised && failure.breaksPromise,
+      accepted: failure.isAccepted,
+      expected: scenario?.expectations.find((named) => named.checker === checker)?.wanted === 'broken',
+      retried: failure.isRetried === true,
+      seenBefore: seen?.some((one) => one.failure.diagnosis?.id === diagnosis?.id),
+      ...{ column, checker, key, text, cause, file: failure.file, command, steps, diagnosis },
+    };
+  });
   const hasAdvice = grading && isFinished && !grading.leftOut;
   const isOpen = rows.some(({ cells }) =>
     cells.some(({ isPromised, reason }) => isPromised && reason !== undefined),
@@ -192,14 +171,14 @@ function createTable(store: GradedStore, getNumber: (failure: RowFailure) => num
     file,
     verdict: chooseVerdict(
       failures.some(({ promised, accepted }) => promised && !accepted),
-      isOpen || unreached.length > 0 || !isFinished,
+      isOpen || unreached.length > 0 || !isFinished || error !== undefined,
     ),
     error,
     neverServed: grading?.cannotServe === true,
     promisedModel: scenario && findPromise(scenario, 'register'),
-    unseen: (retries ?? [])
-      .filter((retry) => listAgain(retry).length === 0)
-      .map(({ earlier: [first], cleanRuns }) => ({
+    unseen: (earlier ?? [])
+      .filter((cause) => cause.seen.length === 0)
+      .map(({ failures: [first], cleanRuns }) => ({
         summary: first?.diagnosis?.summary ?? must(first, 'a finding').key,
         runs: cleanRuns,
       })),
@@ -210,7 +189,7 @@ function createTable(store: GradedStore, getNumber: (failure: RowFailure) => num
         ? ['no new leader was cut off, since no host took over']
         : []),
       ...remarks,
-      ...retryNotes,
+      ...notes,
     ],
     caveats: mergeCaveats(...rows.flatMap(({ runs }) => runs.map(({ caveats }) => caveats))),
     baseline: scenario?.baseline?.lines ?? [],
@@ -222,8 +201,8 @@ function createTable(store: GradedStore, getNumber: (failure: RowFailure) => num
     promisingLines: grading ? listPromisingLines(grading) : [],
     adviceNotes: [
       ...(hasAdvice ? describeAdvice(grading) : []),
-      ...(failures.some(({ retried }) => retried)
-        ? ['This leaves aside the failures that only a retry has shown.']
+      ...(hasAdvice && rows.length > grading.rows.length
+        ? ['This leaves aside the failures of the earlier mixtures.']
         : []),
     ],
   };
@@ -255,7 +234,7 @@ function createRow(
     promised: isPromised && obstacle === undefined,
     notApplicable: obstacle,
     mixes: plan ? undefined : choice?.kinds,
-    runs: row.runs.length,
+    runs: row.runs.length + row.repeats.length,
     crashPoints: reportCrashPoints(row),
     writesReadBack: row.tested?.writesReadBack ?? 0,
     cells,

@@ -37,10 +37,17 @@ export function formatGrid(grid: Grid, paint: Paint): readonly string[] {
   );
 }
 
-export function formatGradeReport({ stores }: GradeReport, page: string, paint: Paint): readonly string[] {
+/** @param formatCheck returns the lines that say how to check a fix */
+export function formatGradeReport(
+  { stores }: GradeReport,
+  page: string,
+  paint: Paint,
+  formatCheck: (table: StoreTable) => readonly string[] = () => [],
+): readonly string[] {
   const [first, second] = stores;
   const pageLine = `  page  ${page}`;
-  if (first !== undefined && second === undefined) return formatStore(first, [pageLine], paint);
+  if (first !== undefined && second === undefined)
+    return formatStore(first, [...formatCheck(first), pageLine], paint);
   const groups = groupBy(stores, (store) => Math.floor(stores.indexOf(store) / STORES_PER_TABLE));
   return [
     ...stores.flatMap((store) => ['', paint.strong(sanitize(store.name)), ...formatStore(store, [], paint)]),

@@ -1,35 +1,78 @@
-/** Finds the crash point that has caused a failure. A run has many, and a loss shows only at its end, so this takes more runs. */
+/** Finds the crash point that has caused a failure. A run has many, and a loss shows only at its end, so this may take more runs. */
 
+import { must } from '../../../base/lib/assert.ts';
 import { formatCount } from '../../../base/lib/words.ts';
 import type { TraceWitness } from '../../../check/trace/witness.ts';
 import type { Act, CrashAtAct } from '../../../sim/scenario/act.ts';
 import { DEFAULT_RECOVERY_TICKS } from '../../../sim/scenario/rounds/failover.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { listServerHosts, type Scenario } from '../../../sim/scenario/scenario.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
-import { formatCrashAtPoint } from '../../explain/trail/crash-point.ts';
+import { type CrashPointEvent, formatCrashAtPoint } from '../../explain/trail/crash-point.ts';
 import type { WatchedRun } from '../../explain/trail/sighting.ts';
 import { createWording } from '../../run/create-wording.ts';
 import { judgeRun } from '../../run/judge-run.ts';
-import type { JudgedRow } from '../../run/judged-row.ts';
 import { runUntilFailure } from '../../run/run-until-failure.ts';
 import { sortActs } from '../../shrink/act-groups.ts';
 import { findDecisiveCrash } from '../../shrink/crash-points.ts';
+import { type Schedule, toSchedule } from '../explore/rounds/plan.ts';
+import { examineLoss } from './last-copy.ts';
+import type { Diagnosis } from './run-failure.ts';
 
 const CHECKERS = ['acknowledged-writes', 'recovery', 'no-panic'];
 /** A failing run uses all its time for recovery. So the search allows less, and only its result is confirmed with the whole time. */
 const MAX_RECOVERY_FAILOVERS = 8;
+/** The runs of the search, times the hosts of each. A right guess needs two runs, and two more confirm the result. */
+const MAX_HOST_RUNS = 9;
+const REMOVING_CALLS = ['empty', 'truncate', 'unlink', 'rename'];
 
-const rowsByRun = new WeakMap<Scenario, Map<string, readonly JudgedRow[]>>();
+/** What any worker needs of a failed run to find its crash point. */
+export interface CrashEvidence extends Pick<Scenario, 'seed' | 'expectations'> {
+  readonly schedule: Schedule;
+  readonly checker: string;
+  readonly witness: TraceWitness;
+  readonly stops: readonly CrashPointEvent[];
+  /** When the harm was probably done. */
+  readonly suspectTick: number | undefined;
+}
 
-/** Returns undefined if another fault is decisive, or if the same crash does harm at an ordinary moment too. */
-export function blameCrashPoint(
-  { scenario, events }: WatchedRun,
+export function withCrashPoint(diagnosis: Diagnosis, summary: string | undefined): Diagnosis {
+  return summary ? { ...diagnosis, summary, generalSummary: diagnosis.summary } : diagnosis;
+}
+
+/** The record suffices if a host was stopped at the very call that removed the last copy of a write. */
+export function examineCrashes(
+  run: WatchedRun,
   checker: string,
-  witness: TraceWitness,
-  suspectTick: number | undefined,
+  witness: TraceWitness | undefined,
+  diagnosis: Diagnosis,
+): { readonly diagnosis: Diagnosis; readonly crashes?: CrashEvidence } {
+  const { scenario, events } = run;
+  const stops = events.filter((event) => event.kind === 'crash-point-reached');
+  const needsNoPoint = diagnosis.id === 'memory' || diagnosis.id === 'unsynced';
+  if (!witness || stops.length === 0 || !CHECKERS.includes(checker) || needsNoPoint) return { diagnosis };
+  const suspectTick =
+    checker === 'acknowledged-writes'
+      ? examineLoss(run, witness, []).removalTick
+      : stops.findLast(({ node, tick }) => node === witness.node && tick <= (witness.events[0]?.tick ?? tick))
+          ?.tick;
+  const stop = stops.find(({ tick, call }) => tick === suspectTick && REMOVING_CALLS.includes(call));
+  const act = scenario.acts
+    .filter((one) => one.kind === 'crash-at')
+    .find((one) => stop && isStopOf(one, stop));
+  if (act && diagnosis.id === 'removed')
+    return { diagnosis: withCrashPoint(diagnosis, formatBlame(scenario, act, stops, witness)) };
+  const saved = { seed: scenario.seed, expectations: scenario.expectations, schedule: toSchedule(scenario) };
+  return {
+    diagnosis,
+    crashes: { ...saved, checker, witness: { ...witness, events: [] }, stops, suspectTick },
+  };
+}
+
+/** Returns undefined if another fault is decisive, if the same crash does harm at an ordinary moment too, or if the runs are used up. */
+export function blameCrashPoint(
+  scenario: Scenario,
+  { checker, witness, stops, suspectTick }: CrashEvidence,
 ): string | undefined {
-  const allStops = events.filter((event) => event.kind === 'crash-point-reached');
-  if (allStops.length === 0 || !CHECKERS.includes(checker)) return undefined;
   const { failoverTicks = Infinity } = scenario.roundLimits ?? {};
   const recoveryTicks = Math.min(
     scenario.recoveryTicks ?? DEFAULT_RECOVERY_TICKS,
@@ -41,46 +84,56 @@ export function blameCrashPoint(
   const isSame = ({ kind, cause, node }: TraceWitness): boolean =>
     kind === witness.kind &&
     (checker === 'no-panic' ? `${cause}` === `${witness.cause}` : toHost(node) <= toHost(witness.node));
-  const findWitness = (candidate: Scenario): TraceWitness | undefined =>
-    judgeOnce(scenario, candidate).find(
-      (row) => row.checker === checker && row.witness && isSame(row.witness),
-    )?.witness;
-  let shortest = scenario;
+  const findWitness = (candidate: Scenario): TraceWitness | undefined => {
+    let found: TraceWitness | undefined;
+    runUntilFailure(() => {
+      const { rows } = judgeRun(candidate);
+      found = rows.find((row) => row.checker === checker && row.witness && isSame(row.witness))?.witness;
+    });
+    return found;
+  };
+  let [shortest, runsLeft] = [scenario, Math.max(2, MAX_HOST_RUNS / listServerHosts(scenario).length)];
   const fails = (candidate: Scenario): boolean => {
+    if (--runsLeft < 0) return false;
     const found = findWitness({ ...candidate, recoveryTicks });
     if (found) shortest = candidate;
     return found !== undefined;
   };
   const act = findDecisiveCrash(scenario, fails, suspectTick);
-  if (act === undefined) return undefined;
-  const stops = allStops.filter(({ actTick, point }) => actTick === act.at && act.points.includes(point));
-  if (stops[0] === undefined || findWitness(withoutPoint(shortest, act))) return undefined;
+  if (!act || runsLeft < 0 || !stops.some((stop) => isStopOf(act, stop))) return undefined;
+  if (findWitness(withoutPoint(shortest, act))) return undefined;
   const confirmed = shortest === scenario ? witness : findWitness(shortest);
-  if (confirmed === undefined) return undefined;
+  return confirmed && formatBlame(scenario, act, stops, witness, confirmed);
+}
+
+function isStopOf({ at, points }: CrashAtAct, { actTick, point }: CrashPointEvent): boolean {
+  return actTick === at && points.includes(point);
+}
+
+/** @param confirmed the witness of a run that ends after this crash */
+function formatBlame(
+  scenario: Scenario,
+  act: CrashAtAct,
+  allStops: readonly CrashPointEvent[],
+  witness: TraceWitness,
+  confirmed?: TraceWitness,
+): string {
+  const stops = allStops.filter((stop) => isStopOf(act, stop));
   // Later crashes may change the count, and the reader sees only the whole run.
   const { lostCount } = witness;
-  const scope = lostCount === confirmed.lostCount ? '' : ' in all';
-  const hosts = new Set(stops.map(({ node }) => toHost(node)));
+  const scope = lostCount === confirmed?.lostCount ? '' : ' in all';
+  const hosts = new Set(stops.map(({ node }) => hostNumber(node, scenario.hosts.length)));
   const harm = lostCount
     ? `${formatCount(lostCount, 'acknowledged write is', 'acknowledged writes are')} lost${scope}`
     : (witness.summary ?? witness.kind);
   const wording = createWording(scenario);
   const others = act.hosts.kind === 'numbers' ? act.hosts.numbers.filter((host) => !hosts.has(host)) : [];
   const crash = formatCrashAtPoint(
-    stops[0],
+    must(stops[0], 'a stop'),
     [...hosts].sort((a, b) => a - b),
     wording,
   );
   return `${crash}${others.length > 0 ? `, and ${wording.names(others)} then ${others.length > 1 ? 'go' : 'goes'} down too` : ''}; ${harm}`;
-}
-
-/** The failures of one run mostly ask for the same shorter runs. */
-function judgeOnce(scenario: Scenario, candidate: Scenario): readonly JudgedRow[] {
-  const known = rowsByRun.get(scenario) ?? new Map<string, readonly JudgedRow[]>();
-  rowsByRun.set(scenario, known);
-  const key = JSON.stringify([candidate.recoveryTicks, candidate.acts]);
-  if (!known.has(key)) runUntilFailure(() => void known.set(key, judgeRun(candidate).rows));
-  return known.get(key) ?? [];
 }
 
 /** Lets the hosts go down just before the heal instead. */

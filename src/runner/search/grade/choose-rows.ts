@@ -7,7 +7,7 @@ import type { Situation } from './situations.ts';
 
 const PROMISED = 'promised';
 /** These rows fail most often, beginning with the likeliest. */
-const FIRST_ROWS = ['kill-all', 'crash-all', BUSY, 'partition', 'new-leaders'];
+export const FIRST_ROWS = ['kill-all', 'crash-all', BUSY, 'partition', 'new-leaders'];
 
 /** Returns the rows that `--rows` names, those that they need, and the row without faults. */
 export function chooseSituations(all: readonly Situation[], names: readonly string[]): readonly Situation[] {
@@ -24,6 +24,16 @@ export function chooseSituations(all: readonly Situation[], names: readonly stri
   for (const { after, fallback } of chosen)
     for (const needed of all) if ([after, fallback?.after].includes(needed.name)) chosen.add(needed);
   return all.filter((situation) => chosen.has(situation));
+}
+
+/** Says why none of the named rows with faults applies, if that is so. */
+export function findIdleChoice(all: readonly Situation[], names: readonly string[]): string | undefined {
+  const named = all.filter(({ name }) => name !== NO_FAULT && names.includes(name));
+  if (names.includes(PROMISED) || !named[0] || named.some(({ obstacle }) => !obstacle)) return undefined;
+  const others = all.flatMap(({ name, obstacle }) =>
+    !obstacle && names.some((one) => name === `${one}-all`) ? name : [],
+  );
+  return `no chosen row applies, since ${named[0].obstacle}; use --rows ${others.join() || PROMISED}`;
 }
 
 export function sortByLikelyFailure(rows: readonly Row[]): readonly Row[] {

@@ -2,67 +2,22 @@
 
 import { must } from '../../../base/lib/assert.ts';
 import { rotate } from '../../../base/lib/order.ts';
-import { MAX_SEED } from '../../../base/lib/random.ts';
 import { Budget } from '../../../base/os/budget.ts';
-import { runInOrder } from '../../../base/os/run-in-order.ts';
-import type { RoundChoice } from '../../../sim/nemesis/plan/expand.ts';
-import type { Expectation } from '../../../sim/scenario/expectation.ts';
 import { NO_FAILOVER } from '../../../sim/scenario/rounds/failover.ts';
 import type { RoundLimits } from '../../../sim/scenario/rounds/limits.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { adviseDeletes, omitsDeletes } from '../../../sim/scenario/scenario.ts';
-import type { AcceptedKeys } from '../accepted/accepted-keys.ts';
 import { exploreRounds, NO_MOMENT } from '../explore/rounds/explore-rounds.ts';
 import type { Trial, TrialResult } from '../explore/trial.ts';
-import { chooseSituations, sortByLikelyFailure } from './choose-rows.ts';
-import type { DiagnosisOptions } from './diagnose.ts';
-import type { AimedResult, RunGrade } from './graded-run.ts';
-import type { FailureMark, SavedFailure } from './row.ts';
+import { withCrashPoint } from './blame-crash-point.ts';
+import { chooseSituations, FIRST_ROWS, findIdleChoice, sortByLikelyFailure } from './choose-rows.ts';
+import type { DueRun, EarlierCause } from './earlier-cause.ts';
+import type { Grader, GradingOptions } from './grader.ts';
 import { Row } from './row.ts';
-import { withoutSecondPoint } from './run-failure.ts';
+import { RowRunner } from './row-runner.ts';
 import type { Situation } from './situations.ts';
-import { listSituations, planRun } from './situations.ts';
-import { Standbys } from './standbys.ts';
+import { listSituations, planRun, SAVED_MIXTURES } from './situations.ts';
 import { chooseExpectations, chooseSurvived, listMixtures, listRowsWithin } from './survived.ts';
-
-/** A run of a row. `trial` takes the place of its rounds. */
-export interface RowTask extends DiagnosisOptions {
-  readonly name: string;
-  readonly seed: number;
-  readonly choice: RoundChoice | undefined;
-  readonly trial?: Trial | undefined;
-  /** Such a run must not overwrite a finding of the table. */
-  readonly isRetry?: boolean;
-  /** These need not be saved again. */
-  readonly known: readonly FailureMark[];
-}
-
-export interface RowResult {
-  readonly grade: RunGrade;
-  readonly failures: readonly SavedFailure[];
-}
-
-/** Does one task at a time. */
-export interface Grader {
-  runRow(task: RowTask): Promise<RowResult>;
-  runTrial(trial: Trial, choice: RoundChoice, expectations: readonly Expectation[]): Promise<AimedResult>;
-}
-
-export interface GradingOptions {
-  readonly graders: readonly Grader[];
-  readonly firstSeed: number;
-  /** How many runs each row gets at least. By default, the budget decides. */
-  readonly seedCount: number | undefined;
-  /** The words of `--rows`. By default, all rows run, and then mixed and aimed faults. */
-  readonly rowNames?: readonly string[] | undefined;
-  readonly budget: Budget;
-  /** Whether even the rows that nobody has promised get their first run when the time is over. */
-  readonly fillsTable: boolean;
-  readonly signal: AbortSignal | undefined;
-  readonly accepted: AcceptedKeys;
-  readonly onRun: (row: Row) => void;
-  readonly onPromisedDone?: (() => void) | undefined;
-}
 
 export const AIMED = 'aimed';
 /** Without a limit, these runs are made however slow the machine is. Three seeds begin with each of the likeliest faults. */
@@ -71,11 +26,17 @@ const [MIN_MIXED_RUNS, MIN_AIMED_RUNS] = [3, 5];
 export const CONFIRMING_RUNS = 8;
 /** The share of the remaining time that goes to more seeds. The rest goes to aimed runs. */
 const SEED_SHARE = 1 / 4;
+/** So many causes get further runs that look for their crash points. */
+const MAX_BLAMED_CAUSES = 2;
 const NO_TIME = 'no time was left for aimed runs; raise --time';
 
 export class StoreGrading {
   readonly scenario: Scenario;
   readonly rows: Row[] = [];
+  /** The table shows these only if they fail. */
+  readonly savedMixtures: readonly Row[];
+  /** Why the chosen rows test no fault. */
+  readonly obstacle: string | undefined;
   readonly remarks: string[] = [];
   /** The rows that apply, but were not chosen. Undefined unless rows were chosen. */
   readonly leftOut: readonly Situation[] | undefined;
@@ -83,7 +44,8 @@ export class StoreGrading {
   mixture: Row | undefined;
   readonly #options: GradingOptions;
   readonly #limits: RoundLimits;
-  readonly #standbys = new Standbys();
+  readonly #runner: RowRunner;
+  #blamedCount = 0;
 
   constructor(scenario: Scenario, options: GradingOptions) {
     this.scenario = scenario;
@@ -102,6 +64,13 @@ export class StoreGrading {
     const chosen = options.rowNames && chooseSituations(all, options.rowNames);
     this.leftOut = chosen && all.filter((situation) => !situation.obstacle && !chosen.includes(situation));
     for (const situation of chosen ?? all) this.#addRow(situation);
+    this.obstacle = options.rowNames && findIdleChoice(all, options.rowNames);
+    this.savedMixtures = SAVED_MIXTURES.map((situation) => new Row(situation, scenario, this.rows[0]));
+    this.#runner = new RowRunner(this.rows, options);
+  }
+
+  get shownRows(): readonly Row[] {
+    return [...this.rows, ...this.savedMixtures.filter(({ failures }) => failures.length > 0)];
   }
 
   /** The `sometimes` assertions that no run has reached. */
@@ -110,23 +79,6 @@ export class StoreGrading {
       runs.flatMap(({ unreached }) => (unreached ? [unreached] : [])),
     );
     return (lists[0] ?? []).filter((goal) => lists.every((list) => list.includes(goal)));
-  }
-
-  /** How many runs have been made or are known to be due. Spare time adds more. */
-  get plannedRuns(): number {
-    const { seedCount, fillsTable } = this.#options;
-    const sum = (isExtra: true | undefined): number =>
-      this.rows
-        .filter(({ situation }) => situation.obstacle === undefined && situation.isExtra === isExtra)
-        .reduce(
-          (count, row) =>
-            count + Math.max(row.begunCount, row.runs.length, seedCount ?? 1, row.situation.minRuns ?? 1),
-          0,
-        );
-    if (this.leftOut) return sum(undefined);
-    return (
-      sum(undefined) + Math.max(sum(true), seedCount ?? (fillsTable ? MIN_MIXED_RUNS + MIN_AIMED_RUNS : 0))
-    );
   }
 
   /** Faults would test nothing in a store that cannot be started, written or read, or that gets stuck by itself. */
@@ -143,24 +95,75 @@ export class StoreGrading {
   }
 
   async run(): Promise<void> {
-    const { budget, seedCount, signal } = this.#options;
+    const { budget, seedCount, signal, earlier } = this.#options;
     const calm = must(this.rows[0], 'the row without faults');
     await this.#runEach([calm]);
     if (this.cannotServe) return;
     const rows = sortByLikelyFailure(this.rows);
-    const fill = (isWanted: (situation: Situation) => boolean): Promise<void> =>
-      this.#fill(rows.filter(({ situation }) => isWanted(situation)));
-    await fill(({ isPromised, after }) => isPromised && after === undefined);
-    await fill((situation) => situation.isPromised && this.#revise(situation) === situation);
+    const failedBefore = earlier.flatMap(({ places }) => places.map(({ row }) => row.situation));
+    const isUrgent = ({ situation }: Row): boolean =>
+      failedBefore.some(
+        ({ name, after, isPromised }) => isPromised && [name, after].includes(situation.name),
+      );
+    await this.#fillPromised(rows.filter(isUrgent));
+    await this.#fillPromised(rows);
     if (!budget.isStopped) this.#options.onPromisedDone?.();
+    await this.#blameCrashPoints();
     await this.#playTwice(calm);
-    await fill(({ after }) => after === undefined);
+    await this.#finishSearch([...rows.filter(({ situation }) => !situation.plan), ...this.savedMixtures]);
+    await this.#fill(rows.filter(({ situation }) => situation.after === undefined));
     for (const row of rows) row.situation = this.#revise(row.situation);
     await this.#fill(rows);
-    if (this.leftOut) return seedCount === undefined ? this.#addSeeds(budget) : undefined;
-    if (seedCount === undefined) await this.#addSeeds(new Budget(SEED_SHARE * budget.leftMs, signal));
-    await this.#mixSurvived();
-    if (seedCount === undefined) await this.#aimFaults();
+    await this.#finishSearch(rows);
+    if (seedCount === undefined)
+      await this.#addSeeds(this.leftOut ? budget : new Budget(SEED_SHARE * budget.leftMs, signal));
+    if (!this.leftOut) await this.#mixSurvived();
+    if (!this.leftOut && seedCount === undefined) await this.#aimFaults();
+    await this.#blameCrashPoints();
+  }
+
+  async #fillPromised(rows: readonly Row[]): Promise<void> {
+    const promised = rows.filter(({ situation }) => situation.isPromised);
+    await this.#fill(promised.filter(({ situation }) => situation.after === undefined));
+    const ready = promised.filter(({ situation }) => this.#revise(situation) === situation);
+    await this.#fill(ready);
+    await this.#search((cause) => (cause.isOnlyMixed ? undefined : cause.findFurtherRun(ready)));
+  }
+
+  /** Gives the earlier causes of these rows the rest of their runs, in up to half of what is left of a stated time. */
+  async #finishSearch(rows: readonly Row[]): Promise<void> {
+    const { budget, fillsTable } = this.#options;
+    const share = new Budget(fillsTable ? Infinity : budget.leftMs / 2);
+    await this.#search(
+      (cause) => cause.findUnrepeated(rows) ?? (share.isSpent ? undefined : cause.findFurtherRun(rows)),
+    );
+  }
+
+  /** Makes the runs that the earlier causes ask for, until each has shown again. A row gets one run in each pass. */
+  async #search(findRun: (cause: EarlierCause) => DueRun | undefined): Promise<void> {
+    const { earlier, budget } = this.#options;
+    while (!budget.isStopped) {
+      const due = earlier.flatMap((cause) => (cause.isConfirmed ? [] : (findRun(cause) ?? [])));
+      if (due.length === 0) return;
+      await this.#runner.run(due.filter((run) => run === due.find(({ row }) => row === run.row)));
+    }
+  }
+
+  /** Only the failure with which the report describes a bug needs its point. */
+  async #blameCrashPoints(): Promise<void> {
+    const { graders, budget, fillsTable, onBegin } = this.#options;
+    const ids = new Set<string>();
+    for (const row of this.shownRows.filter(({ situation }) => situation.isPromised))
+      for (const [index, { crashes, ...failure }] of row.failures.entries()) {
+        const { diagnosis, breaksPromise, isAccepted } = failure;
+        if (!diagnosis || !breaksPromise || isAccepted || ids.has(diagnosis.id)) continue;
+        ids.add(diagnosis.id);
+        const isOver = fillsTable ? budget.isStopped : budget.isSpent;
+        if (!crashes || isOver || this.#blamedCount++ >= MAX_BLAMED_CAUSES) continue;
+        onBegin?.(row, 'blame');
+        const { summary } = await must(graders[0], 'a worker').blame(crashes);
+        row.failures[index] = { ...failure, diagnosis: withCrashPoint(diagnosis, summary) };
+      }
   }
 
   async #playTwice(row: Row): Promise<void> {
@@ -174,7 +177,7 @@ export class StoreGrading {
       name: situation.name,
       seed,
       choice: planRun(situation, 0),
-      known: listMarks(row),
+      known: row.marks,
       isRetry: true,
     };
     const { grade } = await must(graders[0], 'a worker').runRow(task);
@@ -202,7 +205,13 @@ export class StoreGrading {
     const isDue = (row: Row): boolean =>
       !row.situation.obstacle &&
       hasTime(row) &&
-      (row.needsRun || (row.begunCount < seedCount && !this.rows[0]?.hasFailed));
+      (row.begunCount === 0 || row.needsRun || (row.begunCount < seedCount && !this.rows[0]?.hasFailed));
+    await this.#search((cause) => cause.findUnrepeated(rows));
+    // The likeliest rows get a run before the long ones with crash points.
+    await this.#runEach(
+      rows.filter((row) => FIRST_ROWS.includes(row.situation.name) && isDue(row)),
+      hasTime,
+    );
     while (rows.some(isDue)) await this.#runEach(rows.filter(isDue), hasTime);
   }
 
@@ -272,15 +281,18 @@ export class StoreGrading {
         seed: trial.seed,
         choice,
         trial: result.played ?? trial,
-        known: listMarks(row),
+        known: row?.marks ?? [],
       };
       const { failures = [], grade = result.tally } = isNew ? await grader.runRow(task) : {};
       row ??= this.#addRow(situation);
       const isRepeated = result.failures.every(({ checker }) => grade.failed.includes(checker));
-      this.#addResult(row, {
-        failures,
-        grade: isRepeated ? grade : { ...grade, reasons: { tracer: `a failure did not repeat: ${keys}` } },
-      });
+      this.#runner.addResult(
+        { row },
+        {
+          failures,
+          grade: isRepeated ? grade : { ...grade, reasons: { tracer: `a failure did not repeat: ${keys}` } },
+        },
+      );
       return result;
     };
     if (budget.isSpent && !fillsTable) return void this.remarks.push(NO_TIME);
@@ -298,50 +310,8 @@ export class StoreGrading {
     if (rounds?.aimedRuns && points.planned === 0) this.remarks.push(NO_MOMENT);
   }
 
-  /** Gives each of these rows one more run, if it is still wanted when its turn comes. */
-  async #runEach(rows: readonly Row[], isWanted: (row: Row) => boolean = () => true): Promise<void> {
-    const { graders, firstSeed, signal } = this.#options;
-    const runRow = async (grader: Grader, row: Row): Promise<RowResult | undefined> => {
-      if (!isWanted(row)) return undefined;
-      const attempt = row.begunCount++;
-      return grader.runRow({
-        name: row.situation.name,
-        seed: (firstSeed + attempt) % (MAX_SEED + 1),
-        choice: planRun(row.situation, attempt, row.continuedPoints),
-        isBrief: !row.situation.isPromised,
-        knownCauses: this.#listKnownCauses(),
-        known: listMarks(row),
-      });
-    };
-    await runInOrder(rows, {
-      workers: graders.map((grader) => (row: Row) => runRow(grader, row)),
-      shouldStop: () => false,
-      signal,
-      onResult: (row, result) => result && this.#addResult(row, result),
-    });
+  #runEach(rows: readonly Row[], isWanted?: (row: Row) => boolean): Promise<void> {
+    const runs = rows.map((row) => ({ row }));
+    return this.#runner.run(runs, isWanted);
   }
-
-  #addResult(row: Row, { grade, failures }: RowResult): void {
-    row.addRun(grade);
-    this.#standbys.excuse(this.rows);
-    const knownCauses = this.#listKnownCauses();
-    for (const failure of failures)
-      row.addFailure(withoutSecondPoint(failure, knownCauses), this.#options.accepted);
-    this.#options.onRun(row);
-  }
-
-  #listKnownCauses(): readonly string[] {
-    return this.rows
-      .flatMap(({ failures }) => failures)
-      .flatMap(({ diagnosis, isAccepted }) => (diagnosis && !isAccepted ? diagnosis.id : []));
-  }
-}
-
-function listMarks(row: Row | undefined): readonly FailureMark[] {
-  return (row?.listKnown() ?? []).map(({ checker, key, breaksPromise, isAccepted }) => ({
-    checker,
-    key,
-    breaksPromise,
-    isAccepted,
-  }));
 }

@@ -9,6 +9,7 @@ import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { Coverage } from '../../run/recovery/coverage.ts';
 import { addCoverage } from '../../run/recovery/coverage.ts';
 import type { AcceptedKeys } from '../accepted/accepted-keys.ts';
+import type { CrashEvidence } from './blame-crash-point.ts';
 import type { Column } from './checks.ts';
 import { COLUMNS, findColumn, findPromise, getReadChecker, listModels } from './checks.ts';
 import type { RunGrade } from './graded-run.ts';
@@ -22,6 +23,10 @@ export interface SavedFailure extends RunFailure {
   readonly steps: readonly { readonly tick: number; readonly text: string }[];
   /** The run for the page, compressed. */
   readonly timeline: string;
+  /** Set if more runs may find a crash point that has caused it. */
+  readonly crashes?: CrashEvidence | undefined;
+  /** Whether only saved faults have shown it. */
+  readonly isRetried?: boolean;
 }
 
 export interface RowFailure extends SavedFailure {
@@ -52,12 +57,15 @@ export const PRECONDITIONS: readonly string[] = ['workload', 'fully-simulated', 
 export class Row {
   situation: Situation;
   readonly runs: RunGrade[] = [];
+  /** The runs with the saved faults of earlier findings. They can fail a cell, but not pass it. */
+  readonly repeats: RunGrade[] = [];
   readonly failures: RowFailure[] = [];
   /** The later rows that have had only this row's kind of fault. */
   readonly mixtures: Row[] = [];
   tested: Coverage | undefined;
   /** How many of its runs have been handed to a worker. */
   begunCount = 0;
+  shortRun: 'due' | 'running' | 'over' = 'due';
   readonly #scenario: Scenario;
   /** What fails without any fault also fails with one, even if the runs of this row have missed it. */
   readonly #calm: Row | undefined;
@@ -71,9 +79,8 @@ export class Row {
   /** The models that the reads of all runs have met, beginning with the strongest. */
   get models(): readonly string[] {
     const checker = getReadChecker(this.#scenario);
-    const refuting = this.mixtures.flatMap(({ runs }) =>
-      runs.filter(({ failed }) => failed.includes(checker)),
-    );
+    const others = [...this.repeats, ...this.mixtures.flatMap(({ runs }) => runs)];
+    const refuting = others.filter(({ failed }) => failed.includes(checker));
     return (this.#calm?.models ?? listModels(this.#scenario)).filter((model) =>
       [...this.runs, ...refuting].every(({ models }) => models.includes(model)),
     );
@@ -92,7 +99,8 @@ export class Row {
     const countTries = (runs: readonly RunGrade[]): number =>
       mergeCrashPoints(runs.flatMap(({ crashPoints = [] }) => crashPoints)).flatMap(({ tried }) => tried)
         .length;
-    const { crashPoints, runs } = this;
+    const { crashPoints } = this;
+    const runs = this.runs.filter((run) => run.crashPoints);
     const isDue =
       crashPoints.filter(isTried).length < Math.min(MAX_CRASH_POINTS, crashPoints.length) &&
       runs.length < (this.situation.isPromised ? MAX_CRASH_RUNS : MAX_RUNS.other) &&
@@ -108,6 +116,19 @@ export class Row {
       this.runs.length > 0 &&
       this.runs.every(({ takeovers }) => takeovers === 0)
     );
+  }
+
+  /** Saved faults that have passed had plain restarts too. */
+  get needsShortRun(): boolean {
+    const isUseful = !this.#calm?.hasFailed && (this.repeats.length === 0 || this.hasFailed);
+    return this.shortRun === 'due' && this.situation.shortRun !== undefined && isUseful;
+  }
+
+  /** The failures that its own runs need not save again. */
+  get marks(): readonly FailureMark[] {
+    return this.listKnown()
+      .filter((failure) => !(failure.isRetried && this.failures.includes(failure)))
+      .map(({ checker, key, breaksPromise, isAccepted }) => ({ checker, key, breaksPromise, isAccepted }));
   }
 
   /** Whether another run may decide a cell. */
@@ -132,7 +153,7 @@ export class Row {
 
   /** Whether the store has lost a write or has not recovered. */
   get isSpoiled(): boolean {
-    return this.listKnown().some(({ column }) => column === 'writes' || column === 'recovery');
+    return this.listKnown().some(spoilsRow);
   }
 
   /** A row without a star ends at such a failure, and leaves the cells unchecked that would need more runs. */
@@ -174,10 +195,27 @@ export class Row {
     this.tested = addCoverage(this.tested, grade.tested);
   }
 
-  addFailure(failure: SavedFailure, accepted: AcceptedKeys): void {
-    if (this.listKnown().some((known) => isSameFailure(known, failure))) return;
-    const isAccepted = accepted.acceptsFailure(failure.key, [failure.releasedKeys]);
-    this.failures.push({ ...failure, isAccepted, column: findColumn(this.#scenario, failure.checker) });
+  /** The whole first run has the same restarts, so a pass adds nothing. After a loss, that run is left out. */
+  addShortRun(grade: RunGrade, failures: readonly RowFailure[]): void {
+    this.shortRun = 'over';
+    if (failures.length > 0 || Object.keys(grade.reasons).length > 0) this.addRun(grade);
+    if (failures.some((one) => spoilsRow(one) && one.breaksPromise && !one.isAccepted)) this.begunCount = 1;
+  }
+
+  /** @param distinction what tells it from a known failure. One of the row's own runs replaces what saved faults have shown */
+  addFailure(saved: SavedFailure, accepted: AcceptedKeys, distinction: 'key' | 'cause' = 'key'): RowFailure {
+    const isAccepted = accepted.acceptsFailure(saved.key, [saved.releasedKeys]);
+    const failure = { ...saved, isAccepted, column: findColumn(this.#scenario, saved.checker) };
+    const hasSameId = (known: RowFailure): boolean => known.diagnosis?.id === failure.diagnosis?.id;
+    const alike = this.listKnown().filter((known) => isSameFailure(known, failure));
+    const index = this.failures.findIndex(
+      (known) =>
+        known.isRetried && alike.includes(known) && hasSameId(known) && isSameFailure(failure, known),
+    );
+    if (index >= 0 && !failure.isRetried) this.failures[index] = failure;
+    else if (!alike.some((known) => (distinction === 'key' && !known.isRetried) || hasSameId(known)))
+      this.failures.push(failure);
+    return failure;
   }
 
   listKnown(): readonly RowFailure[] {
@@ -193,7 +231,9 @@ export class Row {
     if (obstacle !== undefined) return { verdict: 'unchecked', isPromised: false, failures: [] };
     const isPromised = isRowPromised && this.#isPromised(column);
     const failures =
-      this.runs.length === 0 ? [] : this.listKnown().filter((failure) => failure.column === column);
+      this.runs.length + this.repeats.length === 0
+        ? []
+        : this.listKnown().filter((failure) => failure.column === column);
     const isOwn = (checker: string): boolean => findColumn(this.#scenario, checker) === column;
     const passed = this.runs.flatMap((run) => run.passed.filter(isOwn));
     const reason = this.#findReason(isOwn, [...passed, ...failures.map(({ checker }) => checker)]);
@@ -226,7 +266,8 @@ export class Row {
   }
 
   #findReason(isOwn: (checker: string) => boolean, decided: readonly string[]): string | undefined {
-    if (this.runs.length === 0) return 'it has had no run';
+    if (this.situation.isExtra && this.repeats.length > 0) return undefined;
+    if (this.runs.length === 0) return `it has had no run${this.repeats.length > 0 ? ' of its own' : ''}`;
     const [, reason] =
       this.runs
         .flatMap(({ reasons }) => Object.entries(reasons))
@@ -262,6 +303,10 @@ export class Row {
       ? `only ${formatCount(writesReadBack, 'acknowledged write')} could be read back`
       : undefined;
   }
+}
+
+function spoilsRow({ column }: RowFailure): boolean {
+  return column === 'writes' || column === 'recovery';
 }
 
 /** A fault of the disk tests nothing unless the store has met its error. */

@@ -88,13 +88,3 @@ export function withoutConsequences(
       checker !== readChecker || !loss || (breaksPromise && !loss.breaksPromise),
   );
 }
-
-/** A second worker may have looked for the point of a cause at the same time, and the table must not depend on that. */
-export function withoutSecondPoint<Failure extends RunFailure>(
-  failure: Failure,
-  knownCauses: readonly string[],
-): Failure {
-  if (!failure.diagnosis || !knownCauses.includes(failure.diagnosis.id)) return failure;
-  const { generalSummary, ...diagnosis } = failure.diagnosis;
-  return { ...failure, diagnosis: { ...diagnosis, summary: generalSummary ?? diagnosis.summary } };
-}

@@ -36,9 +36,17 @@ export interface Situation {
   readonly after?: string;
   /** Returns the rounds of its first, second or later run. Absent if the faults are mixed. */
   readonly plan?: (attempt: number) => RowRun;
+  /** For a promised row with crash points: its first run without them. */
+  readonly shortRun?: RoundChoice;
 }
 
 export const OWN_ROUNDS = 'own-rounds';
+
+/** Earlier mixed and aimed faults have rows of their own, since the store may survive other kinds by now. */
+export const SAVED_MIXTURES: readonly Situation[] = [
+  { name: 'earlier-promised', title: 'earlier promised mixtures', isPromised: true },
+  { name: 'earlier', title: 'other earlier mixtures', isPromised: false },
+].map((row) => ({ ...row, isExtra: true, choice: { kinds: [], actions: [], keepsMajority: false } }));
 
 export function listSituations({
   roundLimits,
@@ -92,6 +100,9 @@ function describeRow(entry: CatalogueEntry, plan: Plan, promises = plan.limits):
   const after = entry.after === 'restart' ? chooseRestart(plan) : entry.after;
   const hostCount = listTargets('each', plan).length;
   const isWide = steps.some(takesMajority);
+  const hasPoints = steps.some(({ play }) => play === 'crash-points');
+  const keepsMajority = promises.keepsMajority && !isWide && !needs?.includes('replicas');
+  const choice = { kinds: [...new Set(kinds)], actions: [], keepsMajority };
   return {
     name,
     title,
@@ -106,11 +117,8 @@ function describeRow(entry: CatalogueEntry, plan: Plan, promises = plan.limits):
       }),
     ...(steps.some(({ form }) => form === 'alone') && { isBeyondRounds: true }),
     obstacle: findObstacle(entry, plan, isPromised),
-    choice: {
-      kinds: [...new Set(kinds)],
-      actions: [],
-      keepsMajority: promises.keepsMajority && !isWide && !needs?.includes('replicas'),
-    },
+    choice,
+    ...(isPromised && hasPoints && { shortRun: { ...choice, plan: { name, attempt: 0, isShort: true } } }),
     plan: (attempt) => ({ name, attempt }),
   };
 }

@@ -38,7 +38,10 @@ test.serial(
     t.regex(await run('grade a.yaml --seeds 1 --rows no-fault'), /could not be checked: a write.* status 0/);
     write('store.js', `${LOG_STORE} // edited`);
     t.regex(await grade(), /\(1\) still there: a write is acknowledged before/);
-    t.deepEqual(readTable().rows, rows);
+    t.deepEqual(
+      readTable().rows.map(({ cells }) => cells),
+      rows.map(({ cells }) => cells),
+    );
     const [{ file }] = readTable().failures;
     const readDigest = (path) => /digest: \S+/.exec(readFileSync(join(folder, path), 'utf8'))[0];
     const retried = readdirSync(join(folder, 'out/grade/a')).find((name) => name.includes('retry'));
@@ -56,6 +59,39 @@ test.serial(
       /is missing, damaged.* not seen in \d runs: a write is acknowledged before.* status 0/,
     );
     t.notRegex(readFileSync(join(folder, 'out/grade/a/findings.json'), 'utf8'), /unsynced/);
+  },
+);
+
+test.serial(
+  'the printed command checks one fix, stops at the bug, and keeps the other findings',
+  async (t) => {
+    const { folder, write, run, readTable } = createProject(t, LOG_STORE, 'crash');
+    const path = 'out/grade/a/findings.json';
+    const readFindings = () => JSON.parse(readFileSync(join(folder, path), 'utf8'));
+    const said = await run('grade a.yaml --fail-fast');
+    t.regex(said, /--fail-fast has ended the grading.* status 1/);
+    t.deepEqual(
+      readTable().rows.flatMap(({ name, runs }) => (runs > 0 ? name : [])),
+      ['no-fault', 'crash-all'],
+    );
+    const { stores } = readFindings();
+    const [first] = stores[0].failures;
+    const other = {
+      ...first,
+      situation: 'a host is paused',
+      key: 'x',
+      diagnosis: { id: 'x', summary: 'other' },
+    };
+    stores[0].failures.push(other);
+    write(path, JSON.stringify({ stores }));
+    t.regex(
+      await run('grade a.yaml --fail-fast'),
+      /still there in .* could not be checked: other.* status 1/,
+    );
+    write('store.js', LOG_STORE.replace('process.env.SYNC', 'true'));
+    const [, command] = /check a fix of \(1\): .*?(grade .* --rows crash-all)/.exec(said);
+    t.regex(await run(command), /not seen in \d runs: a write.* status 0/);
+    t.deepEqual(readFindings().stores[0].failures, [{ ...other, ofOtherRelease: true }]);
   },
 );
 

@@ -2,6 +2,7 @@
 
 import { Budget } from '../../../../src/base/os/budget.ts';
 import { CONSISTENCY_MODELS } from '../../../../src/check/consistency/check-model.ts';
+import { placeFindings } from '../../../../src/runner/drive/grade-findings.ts';
 import { readScenarioFile } from '../../../../src/runner/open/parse/scenario-file.ts';
 import { describeAdvice } from '../../../../src/runner/report/grade/advice.ts';
 import { createGradeReport } from '../../../../src/runner/report/grade/report.ts';
@@ -42,34 +43,56 @@ export const parse = ({ swarm = '', rest = '', service = 'hosts: 3' }) =>
     'a.yaml',
   );
 
-/** @param results what differs from a pass, by the name of a row */
+/** @param results what differs from a pass, by the name of a row; or a function from the task to that */
 export async function grade(
   results,
-  { accepted = [], options = {}, baseline = {}, runTrial = passTrial, ...file } = {},
+  {
+    accepted = [],
+    options = {},
+    baseline = {},
+    runTrial = passTrial,
+    blame,
+    earlier = [],
+    readFinding,
+    ...file
+  } = {},
 ) {
   const scenario = parse(file).build(1, baseline);
-  const runRow = async ({ name }) => {
-    const { failures = [], ...rest } = results[name] ?? {};
+  const runRow = async (task) => {
+    const result = results[task.name];
+    const { failures = [], ...rest } = (typeof result === 'function' ? result(task) : result) ?? {};
     const passed = PASSED.passed.filter((one) => !failures.some(({ checker }) => checker === one));
     return { failures, grade: { ...PASSED, passed, ...rest } };
   };
   const grading = new StoreGrading(scenario, {
-    graders: [{ runRow, runTrial }],
+    graders: [{ runRow, runTrial, blame }],
     firstSeed: 1,
     budget: new Budget(0),
     fillsTable: true,
     accepted: new AcceptedKeys(accepted),
+    earlier,
     onRun: () => {},
     ...options,
   });
+  placeFindings(earlier, grading, (path) => readFinding(path, scenario));
   await grading.run();
   const { report } = createGradeReport(
-    [{ name: '=a', file: 'a.yaml', grading, swarm: { rounds: 6 }, isFinished: true }],
+    [
+      {
+        name: '=a',
+        file: 'a.yaml',
+        grading,
+        swarm: { rounds: 6 },
+        isFinished: true,
+        ...(earlier.length > 0 && { earlier }),
+      },
+    ],
     false,
   );
   return {
     ...report.stores[0],
     report,
+    grading,
     notes: describeAdvice(grading).join(' '),
     row: Object.fromEntries(report.stores[0].rows.map((row) => [row.name, row])),
   };

@@ -59,7 +59,7 @@ test('the promised rows run first, beginning with those that fail most often', a
   await grade({}, { swarm: 'faults: [kill, partition, full]', options });
   t.regex(
     order.join(' '),
-    /^no-fault kill-all busy partition new-leaders kill full busy-kill own-rounds full-all \| crash-all loss /,
+    /^no-fault kill-all busy partition new-leaders kill-all kill full busy-kill own-rounds full-all \| crash-all loss /,
   );
 });
 
@@ -98,12 +98,33 @@ test('a row without a star ends at its first loss, and claims nothing that needs
   t.is((await grade({})).row.lost.runs, 3);
 });
 
-test('only the first failure with a cause names a crash point, even if two workers have found one', async (t) => {
-  const diagnosis = { id: 'removed', summary: 'at a point', generalSummary: 'anywhere' };
-  const result = { failures: [{ ...LOST.failures[0], diagnosis }] };
-  const { failures } = await grade({ 'kill-all': result, 'crash-all': result });
+test('a bug is reported before the runs that look for its crash point, which follow the promised rows', async (t) => {
+  const order: string[] = [];
+  const diagnosis = { id: 'removed', summary: 'anywhere' };
+  const result = { failures: [{ ...LOST.failures[0], diagnosis, crashes: {} }] };
+  const blame = async () => order.push('blame') && { summary: 'at a point' };
+  const options = { onPromisedDone: () => order.push('done') };
+  const { failures } = await grade({ 'kill-all': result, 'crash-all': result }, { blame, options });
+  t.deepEqual(order, ['done', 'blame']);
   t.deepEqual(
     failures.map((one) => one.diagnosis),
-    [diagnosis, { id: 'removed', summary: 'anywhere' }],
+    [{ id: 'removed', summary: 'at a point', generalSummary: 'anywhere' }, diagnosis],
   );
+});
+
+test('a loss after plain restarts saves the runs with crash points, unless it is accepted', async (t) => {
+  const listRuns = async (accepted) => {
+    const runs: string[] = [];
+    const lose = ({ choice }) => runs.push(choice.plan.isShort ? 'short' : 'whole') && LOST;
+    await grade({ 'kill-all': lose }, { accepted, options: { seedCount: 1 } });
+    return runs;
+  };
+  t.deepEqual([await listRuns([]), await listRuns([LOST.failures[0].key])], [['short'], ['short', 'whole']]);
+});
+
+test('if no chosen row applies, the store is undecided, and the row that does is named', async (t) => {
+  t.like(await grade({}, { service: 'hosts: 1', options: { rowNames: ['kill'] } }), {
+    verdict: 'undecided',
+    error: 'no chosen row applies, since there is only one host; use --rows kill-all',
+  });
 });

@@ -185,30 +185,14 @@ test('a silent former primary is a standby only if some run has seen one serve a
   t.is((await grade({ ...results, crash: run(['restarted db'], [2]) })).verdict, 'passed');
 });
 
-test('a grading that is unfinished or stopped does not pass, and one failed store fails all', (t) => {
-  const failed = {
-    retries: [
-      { earlier: [failure('recovery')], found: [{ failure: failure('recovery'), isPromised: true }] },
-    ],
-  };
+test('a grading that is unfinished or stopped does not pass, and one failed store fails all', async (t) => {
+  const failed = { grading: (await grade({ kill: LOST })).grading };
   const judge = (isStopped, ...stores) =>
     createGradeReport([{ isFinished: true }, ...stores], isStopped).report.verdict;
   t.deepEqual(
     [judge(false), judge(true), judge(false, {}), judge(true, {}, failed)],
     ['passed', 'undecided', 'undecided', 'failed'],
   );
-});
-
-test('a retry that breaks a promise counts, although a milder failure has the same cause', (t) => {
-  const open = { failure: failure('recovery'), isPromised: true };
-  for (const mild of [
-    { isPromised: false },
-    { failure: failure('recovery', false) },
-    { failure: { ...open.failure, isAccepted: true } },
-  ]) {
-    const retries = [{ earlier: [open.failure], found: [{ ...open, ...mild }, open] }];
-    t.is(createGradeReport([{ isFinished: true, retries }], false).report.verdict, 'failed');
-  }
 });
 
 test('an aimed run has only promised faults, and its failure or doubt decides the verdict', async (t) => {
@@ -235,7 +219,7 @@ test('an aimed run has only promised faults, and its failure or doubt decides th
 test('each run of a row has the next seed and attempt, and the points that are left', async (t) => {
   const [tasks, crashPoints] = [[], [{ name: 'a', tried: [] }]];
   const runRow = async ({ name, seed, choice: { plan } }) => {
-    if (name === 'kill-all') tasks.push([seed, plan.attempt, plan.crashPoints?.length]);
+    if (name === 'kill-all' && !plan.isShort) tasks.push([seed, plan.attempt, plan.crashPoints?.length]);
     return { failures: [], grade: { ...PASSED, crashPoints } };
   };
   await grade({}, { options: { graders: [{ runRow }], firstSeed: 7, seedCount: 3, rowNames: ['kill-all'] } });

@@ -1,0 +1,123 @@
+/**
+ * What one grading of a store leaves for the next. `grade.json` would not do, since a grading that is interrupted, or
+ * whose store does not start, overwrites it. Only a folder of 0.6.0 has nothing else.
+ */
+
+import { existsSync, readFileSync } from 'node:fs';
+import { basename, join, resolve } from 'node:path';
+import * as v from 'valibot';
+import { must } from '../../base/lib/assert.ts';
+import { attempt } from '../../base/lib/attempt.ts';
+import { version } from '../../base/os/home.ts';
+import { writeFile } from '../../base/os/make-folder.ts';
+import { getOrAdd, groupBy } from '../../check/collections.ts';
+import { listPermissions } from '../../sim/scenario/rounds/limits.ts';
+import { isUserError } from '../open/internal-error.ts';
+import type { NamedStore } from '../open/stores.ts';
+import type { GradedStore, StoreTable } from '../report/grade/report.ts';
+import type { NearFinding } from '../search/explore/near.ts';
+import { EarlierCause, type EarlierFailure, type SavedFaults } from '../search/grade/earlier-cause.ts';
+import type { StoreGrading } from '../search/grade/grade-store.ts';
+import { formatJson, OUT_ADVICE } from './result-files.ts';
+
+/** A cause may fail a dozen rows, which the table runs again anyway. Only so many repeat their saved faults. */
+const MAX_ROWS = 2;
+const FILE = 'findings.json';
+const failureSchema = v.object({
+  ...v.entriesFromList(['situation', 'checker', 'key', 'file'], v.string()),
+  promised: v.boolean(),
+  ofOtherRelease: v.optional(v.boolean()),
+  diagnosis: v.optional(v.object({ id: v.string(), summary: v.string() })),
+});
+const schema = v.object({
+  savedBy: v.optional(v.string()),
+  stores: v.array(v.object({ file: v.string(), failures: v.array(failureSchema) })),
+});
+
+/** @param root has the folders of all stores */
+export function readFindings(
+  { name, file }: NamedStore,
+  root: string,
+): Pick<GradedStore, 'earlier' | 'notes'> {
+  const path = [join(root, name, FILE), join(root, name, 'grade.json'), join(root, 'grade.json')].find(
+    existsSync,
+  );
+  if (path === undefined) return {};
+  const saved = attempt(() => v.parse(schema, JSON.parse(readFileSync(path, 'utf8'))));
+  if (saved === undefined) return { notes: [`${path} was damaged, so no earlier finding was retried`] };
+  const failures = saved.stores
+    .find((store) => resolve(store.file) === resolve(file))
+    ?.failures.map((failure) => ({
+      ...failure,
+      file: join(root, name, basename(failure.file)),
+      ...(saved.savedBy !== version && { ofOtherRelease: true }),
+    }))
+    .sort((a, b) => Number(b.promised) - Number(a.promised));
+  const causes =
+    failures &&
+    groupBy(
+      failures,
+      ({ diagnosis, checker, key }) => diagnosis?.id ?? (checker === 'register' ? checker : key),
+    );
+  return { earlier: causes && [...causes.values()].map((alike) => new EarlierCause(alike)) };
+}
+
+/** Keeps an earlier finding until its cause has shown again, or its row has looked for it in vain. */
+export function saveFindings(
+  { name, file, earlier = [], grading, isFinished }: GradedStore,
+  table: StoreTable | undefined,
+  root: string,
+): void {
+  const isSettled = (
+    { places, seen, isConfirmed, cleanRuns }: EarlierCause,
+    old: EarlierFailure,
+  ): boolean => {
+    const { row } = places.find((place) => place.earlier === old) ?? {};
+    // Unless its row was left out, neither that row nor its saved faults can be run any more.
+    if (row === undefined) return isFinished && !grading?.leftOut && !grading?.cannotServe;
+    if (seen.some((one) => one.row === row && (isFinished || isConfirmed))) return true;
+    return (isFinished && isConfirmed) || (cleanRuns > 0 && row.runs.length + row.repeats.length > 0);
+  };
+  const open = earlier.flatMap((cause) => cause.failures.filter((old) => !isSettled(cause, old)));
+  const failures = [...(table?.failures ?? []), ...open];
+  if (isFinished || failures.length + earlier.length > 0)
+    writeFile(
+      join(root, name, FILE),
+      formatJson(v.parse(schema, { savedBy: version, stores: [{ file, failures }] })),
+      OUT_ADVICE,
+    );
+}
+
+/** Gives each earlier failure its row and its saved faults. They are read now, since a run may overwrite their file. */
+export function placeFindings(
+  causes: readonly EarlierCause[],
+  { rows, savedMixtures, leftOut, scenario, remarks }: StoreGrading,
+  readFinding: (file: string, warn: (line: string) => void) => NearFinding,
+): void {
+  const warn = (line: string): void => void (remarks.includes(line) || remarks.push(line));
+  const read = (file: string): SavedFaults | undefined => {
+    try {
+      const near = readFinding(file, warn);
+      return near.scenario && near.record.row ? { near, begunCount: 0 } : undefined;
+    } catch (error) {
+      if (!isUserError(error)) throw error;
+      return void warn(
+        `${file} is missing, damaged or of another scenario, so its own faults were not repeated`,
+      );
+    }
+  };
+  const byFile = new Map<string, SavedFaults | undefined>();
+  const allowed = listPermissions(must(scenario.roundLimits, 'rounds')).join(' ');
+  for (const { failures, places } of causes)
+    for (const earlier of failures) {
+      const { file, promised } = earlier;
+      const own = rows.find(({ situation }) => situation.title === earlier.situation && !situation.obstacle);
+      const isRepeated = own ? !own.situation.plan || places.length < MAX_ROWS : !leftOut;
+      const saved = isRepeated ? getOrAdd(byFile, file, () => read(file)) : undefined;
+      const row = own ?? (saved && savedMixtures.find(({ situation }) => situation.isPromised === promised));
+      if (row === undefined) continue;
+      // A row that had no star may have had faults that are still not promised.
+      const hadStar = promised || (saved?.near.record.allowed === allowed && !row.situation.fallback);
+      places.push({ earlier, row, saved: hadStar || !row.situation.isPromised ? saved : undefined });
+    }
+}

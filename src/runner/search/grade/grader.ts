@@ -1,0 +1,53 @@
+/** What a grading needs from its caller and its workers. */
+
+import type { Budget } from '../../../base/os/budget.ts';
+import type { RoundChoice } from '../../../sim/nemesis/plan/expand.ts';
+import type { Expectation } from '../../../sim/scenario/expectation.ts';
+import type { AcceptedKeys } from '../accepted/accepted-keys.ts';
+import type { Trial } from '../explore/trial.ts';
+import type { CrashEvidence } from './blame-crash-point.ts';
+import type { EarlierCause } from './earlier-cause.ts';
+import type { AimedResult, RunGrade } from './graded-run.ts';
+import type { FailureMark, Row, SavedFailure } from './row.ts';
+
+/** A run of a row. `trial` takes the place of its rounds. */
+export interface RowTask {
+  readonly name: string;
+  readonly seed: number;
+  readonly choice: RoundChoice | undefined;
+  readonly trial?: Trial | undefined;
+  /** Such a run must not overwrite a finding of the table. */
+  readonly isRetry?: boolean;
+  /** These need not be saved again. */
+  readonly known: readonly FailureMark[];
+}
+
+export interface RowResult {
+  readonly grade: RunGrade;
+  readonly failures: readonly SavedFailure[];
+}
+
+/** Does one task at a time. */
+export interface Grader {
+  runRow(task: RowTask): Promise<RowResult>;
+  runTrial(trial: Trial, choice: RoundChoice, expectations: readonly Expectation[]): Promise<AimedResult>;
+  blame(evidence: CrashEvidence): Promise<{ readonly summary: string | undefined }>;
+}
+
+export interface GradingOptions {
+  readonly graders: readonly Grader[];
+  readonly firstSeed: number;
+  /** How many runs each row gets at least. By default, the budget decides. */
+  readonly seedCount: number | undefined;
+  /** The words of `--rows`. By default, all rows run, and then mixed and aimed faults. */
+  readonly rowNames?: readonly string[] | undefined;
+  readonly budget: Budget;
+  /** Whether even the rows that nobody has promised get their first run when the time is over. */
+  readonly fillsTable: boolean;
+  readonly signal: AbortSignal | undefined;
+  readonly accepted: AcceptedKeys;
+  readonly earlier: readonly EarlierCause[];
+  readonly onBegin?: ((row: Row, work: 'own' | 'saved' | 'blame') => void) | undefined;
+  readonly onRun: (row: Row) => void;
+  readonly onPromisedDone?: (() => void) | undefined;
+}

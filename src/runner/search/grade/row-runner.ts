@@ -1,0 +1,85 @@
+/** Hands the runs of a table to the workers, and gives their results to the rows and the earlier causes. */
+
+import { must } from '../../../base/lib/assert.ts';
+import { MAX_SEED } from '../../../base/lib/random.ts';
+import { runInOrder } from '../../../base/os/run-in-order.ts';
+import { planNearTrial } from '../explore/near.ts';
+import { type DueRun, hasSameCause } from './earlier-cause.ts';
+import type { Grader, GradingOptions, RowResult, RowTask } from './grader.ts';
+import type { Row } from './row.ts';
+import { planRun } from './situations.ts';
+import { Standbys } from './standbys.ts';
+
+export class RowRunner {
+  readonly #rows: readonly Row[];
+  readonly #options: GradingOptions;
+  readonly #standbys = new Standbys();
+
+  constructor(rows: readonly Row[], options: GradingOptions) {
+    [this.#rows, this.#options] = [rows, options];
+  }
+
+  /** Makes each of these runs, if its row is still wanted when its turn comes. */
+  async run(runs: readonly DueRun[], isWanted: (row: Row) => boolean = () => true): Promise<void> {
+    const { graders, signal, onBegin } = this.#options;
+    // The earlier causes are asked before any result comes, so the number of workers does not matter.
+    const searched = this.#options.earlier.flatMap((cause) => (cause.isConfirmed ? [] : cause.places));
+    const runRow = async (grader: Grader, run: DueRun): Promise<RowResult | undefined> => {
+      const { row } = run;
+      if (!isWanted(row)) return undefined;
+      onBegin?.(row, run.saved ? 'saved' : 'own');
+      // A known key may have another cause.
+      const known = searched.some((place) => place.row === row) ? [] : row.marks;
+      return grader.runRow({ ...this.#beginRun(run), known });
+    };
+    await runInOrder(runs, {
+      workers: graders.map((grader) => (run: DueRun) => runRow(grader, run)),
+      shouldStop: () => false,
+      signal,
+      onResult: (run, result) => result && this.addResult(run, result),
+    });
+  }
+
+  #beginRun({ row, saved }: DueRun): Omit<RowTask, 'known'> {
+    const { firstSeed } = this.#options;
+    if (saved) {
+      const trial = planNearTrial({ ...saved.near, planRow: undefined }, firstSeed, saved.begunCount++);
+      return {
+        name: must(saved.near.record.row, 'a row'),
+        seed: trial.seed,
+        choice: undefined,
+        trial,
+        isRetry: true,
+      };
+    }
+    const { situation, needsShortRun: isShort } = row;
+    row.shortRun = isShort ? 'running' : 'over';
+    const attempt = isShort ? 0 : row.begunCount++;
+    return {
+      name: situation.name,
+      seed: (firstSeed + attempt) % (MAX_SEED + 1),
+      choice: isShort ? situation.shortRun : planRun(situation, attempt, row.continuedPoints),
+      // The short run has had the same seed.
+      isRetry: attempt === 0 && row.runs.length > 0,
+    };
+  }
+
+  addResult({ row, saved }: DueRun, { grade, failures }: RowResult): void {
+    const { earlier, accepted, onRun } = this.#options;
+    const found = failures.map((one) => {
+      const causes = earlier.filter((cause) => cause.failures.some((old) => hasSameCause(old, one)));
+      const distinction = saved || causes.some(({ isConfirmed }) => !isConfirmed) ? 'cause' : 'key';
+      const failure = row.addFailure({ ...one, isRetried: saved !== undefined }, accepted, distinction);
+      for (const { seen } of causes) seen.push({ row, failure });
+      return failure;
+    });
+    if (row.shortRun === 'running') row.addShortRun(grade, found);
+    else {
+      if (saved) row.repeats.push(grade);
+      else row.addRun(grade);
+      for (const cause of earlier) cause.addRun({ row, saved }, grade);
+    }
+    this.#standbys.excuse(this.#rows);
+    onRun(row);
+  }
+}

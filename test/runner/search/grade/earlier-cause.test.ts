@@ -1,0 +1,158 @@
+/** A second grading, with results that the tests make up. */
+
+import test from 'ava';
+import { EarlierCause, hasSameCause } from '../../../../src/runner/search/grade/earlier-cause.ts';
+import { withScripts } from '../../../../src/sim/nemesis/interpreter.ts';
+import { failure, grade, TESTED } from './mock-grading.ts';
+
+const TITLES = {
+  kill: 'a host is killed',
+  crash: 'a host loses power',
+  full: 'a disk is full',
+  'no-fault': 'no fault',
+};
+const loss = (id = 'lost') => ({ ...failure('acknowledged-writes'), diagnosis: { id, summary: id } });
+const found = (row, more = {}) => ({
+  ...loss(),
+  situation: TITLES[row] ?? row,
+  file: row,
+  promised: true,
+  ...more,
+});
+const ifSaved = ({ trial }) => trial && { failures: [loss()] };
+
+/** @param causes the earlier failures of each cause. The file of a failure has the name of its row */
+async function regrade(causes, results = {}, { options = {}, ...rest } = {}) {
+  const order: string[] = [];
+  const onBegin = ({ situation: { name } }, work) => order.push(work === 'saved' ? `(${name})` : name);
+  const table = await grade(results, {
+    swarm: 'faults: [kill, full]',
+    earlier: causes.map((failures) => new EarlierCause(failures)),
+    readFinding: (row, scenario) => ({ record: { row }, scenario: withScripts(scenario, undefined) }),
+    options: { seedCount: 1, onBegin, onPromisedDone: () => order.push('|'), ...options },
+    ...rest,
+  });
+  return { ...table, order: order.join(' ') };
+}
+
+test('a failure under saved faults shows in its cell, and fails the store if the row is promised', async (t) => {
+  t.like(await regrade([[found('kill')]], { kill: ifSaved }), {
+    verdict: 'failed',
+    failures: [{ retried: true, seenBefore: true }],
+    row: { kill: { runs: 2, cells: { writes: { verdict: 'failed' } } } },
+  });
+  t.like(await regrade([[found('crash')]], { crash: ifSaved }), {
+    verdict: 'passed',
+    failures: [{ seenBefore: true }],
+  });
+});
+
+test("a failure that the row's own run shows too is listed once, and not as retried", async (t) => {
+  const { failures } = await regrade([[found('kill')]], { kill: { failures: [loss()] } });
+  t.deepEqual(
+    failures.map(({ retried }) => retried),
+    [false],
+  );
+});
+
+test('a row with earlier findings comes first, and its runs count for all its causes', async (t) => {
+  const { order, unseen } = await regrade([[found('kill')], [found('kill', loss('other'))]]);
+  t.regex(order, /^no-fault \(kill\) kill \(kill\) kill kill-all /);
+  t.like(unseen, [{ runs: 4 }, { runs: 4 }]);
+});
+
+test('a pass under saved faults decides no cell', async (t) => {
+  const kill = ({ trial }) => (trial ? {} : { tested: { ...TESTED, writesReadBack: 1 } });
+  t.is((await regrade([[found('kill')]], { kill })).verdict, 'undecided');
+});
+
+test('a row that has gained its star does not repeat the faults that it had without it', async (t) => {
+  t.like(await regrade([[found('kill', { promised: false })]], { kill: ifSaved }), {
+    verdict: 'passed',
+    unseen: [{ runs: 4 }],
+  });
+});
+
+test('a cause that the row without faults shows at once gets no further run', async (t) => {
+  t.notRegex((await regrade([[found('no-fault')]], { 'no-fault': { failures: [loss()] } })).order, /\(/);
+});
+
+test('a cause of a row without a star gets two runs', async (t) => {
+  t.like(await regrade([[found('crash')]]), { unseen: [{ runs: 2 }] });
+});
+
+test('each mixed or aimed finding gets 16 runs after the promised rows, and a row if it fails', async (t) => {
+  const { order, unseen, row } = await regrade([[found('aimed')], [found('survived', loss('other'))]]);
+  t.regex(order, /^[^(]*\|( \(earlier-promised\)){32} [^(]*$/);
+  t.like({ unseen, row }, { unseen: [{ runs: 16 }, { runs: 16 }], row: { 'earlier-promised': undefined } });
+  t.like(await regrade([[found('aimed')]], { aimed: ifSaved }), {
+    verdict: 'failed',
+    row: {
+      'earlier-promised': { cells: { writes: { verdict: 'failed' }, recovery: { verdict: 'unchecked' } } },
+    },
+  });
+  t.like(await regrade([[found('aimed', { promised: false })]], { aimed: ifSaved }), {
+    verdict: 'passed',
+    failures: [{ retried: true }],
+  });
+});
+
+test('a cause has one label, although some of its rows are left out', async (t) => {
+  const { unseen } = await regrade(
+    [[found('kill'), found('full'), found('aimed')]],
+    {},
+    { options: { rowNames: ['kill'] } },
+  );
+  t.deepEqual(unseen, [{ summary: 'lost', runs: 4 }]);
+});
+
+test('a new cause does not hide an earlier one with the same key', async (t) => {
+  const due = [loss('other'), loss('other'), loss()];
+  const { failures } = await regrade([[found('kill')]], { kill: () => ({ failures: due.splice(0, 1) }) });
+  t.deepEqual(
+    failures.map(({ seenBefore }) => seenBefore),
+    [false, true],
+  );
+});
+
+test('a form of the cause that breaks no promise does not end the search for one that does', async (t) => {
+  const mild = { ...loss(), breaksPromise: false };
+  const due = [mild, mild, loss()];
+  t.is(
+    (await regrade([[found('kill')]], { kill: () => ({ failures: due.splice(0, 1) }) })).verdict,
+    'failed',
+  );
+});
+
+test('an accepted key does not end the search for another key of its cause', async (t) => {
+  const keys = ['accepted', 'open'].map((name) => found('kill', { key: `no-panic: ${name}` }));
+  const due = [keys[0], ...keys];
+  const kill = () => ({ failures: due.splice(0, 1) });
+  t.is((await regrade([keys], { kill }, { accepted: [keys[0].key] })).verdict, 'failed');
+});
+
+test('a run that has tested nothing is no clean run', async (t) => {
+  const { checker } = loss();
+  for (const full of [
+    { reasons: { tracer: '' } },
+    { reasons: { [checker]: 'no quorum' } },
+    { idle: [checker] },
+    { failed: [checker] },
+    { tested: { ...TESTED, writesReadBack: 0 } },
+    { refusedWrites: 0 },
+  ])
+    t.like(await regrade([[found('full')]], { full }), { unseen: [{ runs: 0 }] });
+});
+
+test('an equal key, an older key and a split cause match only across releases', (t) => {
+  const now = { ...loss('convergence:lost'), releasedKeys: ['', 'old'] };
+  for (const earlier of [
+    loss(),
+    { key: 'old', checker: now.checker },
+    { ...loss('convergence'), key: 'other' },
+  ])
+    t.deepEqual(
+      [hasSameCause(earlier, now), hasSameCause({ ...earlier, ofOtherRelease: true }, now)],
+      [false, true],
+    );
+});
