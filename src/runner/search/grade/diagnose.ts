@@ -16,7 +16,6 @@ import { formatLostCalls } from '../../explain/trail/tell-file-calls.ts';
 import { createWording } from '../../run/create-wording.ts';
 import type { JudgedRow } from '../../run/judged-row.ts';
 import { formatKey, shortenKey } from '../accepted/failure-key.ts';
-import { blameCrashPoint } from './blame-crash-point.ts';
 import { type CauseId, type Evidence, nameCause, SUMMARIES } from './cause-rules.ts';
 import { examineLoss } from './last-copy.ts';
 import type { Diagnosis, RecordedFailure } from './run-failure.ts';
@@ -24,18 +23,7 @@ import type { Diagnosis, RecordedFailure } from './run-failure.ts';
 const POWER_LOSSES: readonly CauseId[] = ['unsynced', 'partly-synced', 'file-lost', 'change-lost'];
 const MAX_STEPS = 5;
 
-/** Both save the runs that look for a decisive crash point. */
-export interface DiagnosisOptions {
-  /** Set for a row without a star. */
-  readonly isBrief?: boolean;
-  /** The IDs of the causes that earlier runs have shown. They have their point already, or need none. */
-  readonly knownCauses?: readonly string[];
-}
-
-export function diagnose(
-  { checker, key, run }: RecordedFailure,
-  { isBrief, knownCauses }: DiagnosisOptions = {},
-): Diagnosis {
+export function diagnose({ checker, key, run }: RecordedFailure): Diagnosis {
   const { outcome, scenario, events } = run;
   const row =
     outcome instanceof Error ? undefined : outcome.judged.rows.find((one) => one.checker === checker);
@@ -56,15 +44,10 @@ export function diagnose(
   // The text of a lost write already has its last read, and the last step of a disagreement is its decisive one.
   const steps = isLoss || miss ? strong.slice(0, -1) : strong;
   const causeId = id ?? identifyByKey(run, row);
-  // Any crash loses such a write, and finding the decisive one takes several runs.
-  const atPoint =
-    isBrief || knownCauses?.includes(causeId) || id === 'memory' || id === 'unsynced'
-      ? undefined
-      : blameCrashPoint(run, checker, witness, loss.removalTick);
   const summary = id ? SUMMARIES[id] : (witness.summary ?? witness.kind);
   return {
     id: causeId,
-    ...(atPoint ? { summary: atPoint, generalSummary: summary } : { summary }),
+    summary,
     steps: steps.slice(-MAX_STEPS).map(({ tick, text }) => `${tick} ms: ${text}`),
     decisiveStep: isLoss && !harm ? loss.step : miss && strong.at(-1)?.text,
     lostCalls,
