@@ -28,7 +28,8 @@ const UNDECIDED: GridCell = { text: '?', tone: 'warning' };
 
 export function createGrid({ rows, failures, promisedModel, neverServed }: StoreTable): Grid {
   const showsOther = rows.some(
-    ({ cells: { other, writes } }) => other.verdict === 'failed' || (other.reason && !writes.reason),
+    ({ cells: { other, writes, recovery } }) =>
+      other.verdict === 'failed' || (other.reason && !writes.reason && other.reason !== recovery.reason),
   );
   const { writes, agreement, reads, recovery, other } = COLUMN_TITLES;
   const header = [

@@ -23,6 +23,8 @@ const CHECKERS = ['acknowledged-writes', 'recovery', 'no-panic'];
 const MAX_RECOVERY_FAILOVERS = 8;
 /** The runs of the search, times the hosts of each. A right guess needs two runs, and two more confirm the result. */
 const MAX_HOST_RUNS = 9;
+/** Any crash loses such a write, or the diagnosis already names the call that was lost. */
+const CLEAR_CAUSES = ['memory', 'unsynced', 'change-lost'];
 const REMOVING_CALLS = ['empty', 'truncate', 'unlink', 'rename'];
 
 /** What any worker needs of a failed run to find its crash point. */
@@ -48,7 +50,7 @@ export function examineCrashes(
 ): { readonly diagnosis: Diagnosis; readonly crashes?: CrashEvidence } {
   const { scenario, events } = run;
   const stops = events.filter((event) => event.kind === 'crash-point-reached');
-  const needsNoPoint = diagnosis.id === 'memory' || diagnosis.id === 'unsynced';
+  const needsNoPoint = CLEAR_CAUSES.includes(diagnosis.id);
   if (!witness || stops.length === 0 || !CHECKERS.includes(checker) || needsNoPoint) return { diagnosis };
   const suspectTick =
     checker === 'acknowledged-writes'

@@ -95,6 +95,19 @@ test.serial(
   },
 );
 
+test.serial(
+  'a failed start is printed at once, and its crash point is found after the promised rows',
+  async (t) => {
+    const store = `${LOG_STORE}
+if (fs.existsSync('state')) JSON.parse(fs.readFileSync('state', 'utf8'));
+setInterval(() => fs.writeFileSync('state', '{}'), 130);`;
+    t.regex(
+      await createProject(t, store, 'kill').run('grade a.yaml --seeds 1 --rows kill-all'),
+      /killed": a host does not start again .* are done.* Bugs: .*db1 is killed after it has emptied `state`/,
+    );
+  },
+);
+
 test.serial('a loss that the scenario expects is called that in the verdict', async (t) => {
   const { grade } = createProject(t, LOG_STORE, 'crash', 'expect: { acknowledged-writes: broken }');
   t.regex(await grade(), /Limits of the design.* passed: .* as the scenario expects: lost writes.* status 0/);
