@@ -112,7 +112,10 @@ export function placeFindings(
     for (const earlier of failures) {
       const { file, promised } = earlier;
       const own = rows.find(({ situation }) => situation.title === earlier.situation && !situation.obstacle);
-      const isRepeated = own ? !own.situation.plan || places.length < MAX_ROWS : !leftOut;
+      // The row's first run has the very seed and plan of such a finding, so one row of a cause is enough to repeat.
+      const isFirstRun = basename(file) === `${own?.situation.name}-${scenario.seed}.yaml`;
+      const isCovered = isFirstRun && places.some(({ saved }) => saved);
+      const isRepeated = own ? !isCovered && (!own.situation.plan || places.length < MAX_ROWS) : !leftOut;
       const saved = isRepeated ? getOrAdd(byFile, file, () => read(file)) : undefined;
       const row = own ?? (saved && savedMixtures.find(({ situation }) => situation.isPromised === promised));
       if (row === undefined) continue;

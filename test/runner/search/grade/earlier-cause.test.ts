@@ -61,6 +61,12 @@ test('a row with earlier findings comes first, and its runs count for all its ca
   t.like(unseen, [{ runs: 4 }, { runs: 4 }]);
 });
 
+test('a second row of a cause repeats its saved faults, unless its first run has their seed', async (t) => {
+  const listRuns = async (file) => (await regrade([[found('kill'), found('full', { file })]])).order;
+  t.regex(await listRuns('full-2.yaml'), /\(full\)/);
+  t.notRegex(await listRuns('full-1.yaml'), /\(full\)/);
+});
+
 test('a pass under saved faults decides no cell', async (t) => {
   const kill = ({ trial }) => (trial ? {} : { tested: { ...TESTED, writesReadBack: 1 } });
   t.is((await regrade([[found('kill')]], { kill })).verdict, 'undecided');
