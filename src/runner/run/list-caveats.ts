@@ -23,7 +23,7 @@ export function listCaveats(
     // An aimed fault cuts a client off on purpose. The search's run without faults has the other causes.
     if (note.kind === 'warned' && note.cause === 'no-peer' && acts.some(({ kind }) => kind === 'aim'))
       return [];
-    const kind = note.kind === 'warned' ? 'warning' : 'unsimulated';
+    const kind = note.kind === 'warned' && note.cause !== 'fallback' ? 'warning' : 'unsimulated';
     return [{ kind, subject: maskVaryingWords(note.text), count: 1, example: note.text }];
   });
   const commands = listShellRemarks(hosts).map(

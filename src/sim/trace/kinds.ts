@@ -64,9 +64,9 @@ export type CommonNote =
   | { readonly kind: 'not-simulated'; readonly text: string; readonly isLenient?: true }
   /**
    * Something that the user should know, although it changes no verdict. `no-peer`: the host reached nobody.
-   * `restart`: its process has ended by itself, and is started again.
+   * `restart`: its process has ended by itself, and is started again. `fallback`: a feature of ext4 was refused.
    */
-  | { readonly kind: 'warned'; readonly text: string; readonly cause?: 'no-peer' | 'restart' }
+  | { readonly kind: 'warned'; readonly text: string; readonly cause?: 'no-peer' | 'restart' | 'fallback' }
   /** An operator's action on this host. `membership` is set if it changes that. */
   | {
       readonly kind: 'action';

@@ -67,7 +67,7 @@ export const COMMON_NOTES: VariantTable<CommonNote> = {
   },
   warned: {
     code: 0x71,
-    fields: { text, cause: optional(oneOf(['no-peer', 'restart'])) },
+    fields: { text, cause: optional(oneOf(['no-peer', 'restart', 'fallback'])) },
     format: (note) => `warning: ${note.text}`,
   },
   action: {

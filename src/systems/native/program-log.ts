@@ -86,6 +86,13 @@ export class ProgramLog {
           `the system call ${readText()} is not simulated; configure the program to do without it`,
         );
         return true;
+      case 'fallback':
+        kernel.recordOnce({
+          kind: 'warned',
+          cause: 'fallback',
+          text: `${readText()} was refused, although ext4 has it, so only the program's fallback is tested`,
+        });
+        return true;
       case 'early-reader':
         kernel.refuseCall(
           `locking or changing ${readText()} while it is open for reading is not simulated, since it is a dependency, a module or very large; touch it in prepare`,

@@ -81,6 +81,7 @@ export type LogKind =
   | 'origin'
   | 'refused'
   | 'not-simulated'
+  | 'fallback'
   | 'early-reader'
   | 'spin'
   | 'hang';
@@ -102,6 +103,7 @@ export type LogKind =
  * | `file` | the thread `connection` has made a watched call | its result | see `file-calls.ts` |
  * | `file-stack`, `file-origin` | like `stack` for that thread, and like `origin` for the process `connection` | | |
  * | `refused`, `not-simulated` | a system call has failed, as it may on Linux, or as it would not | an errno(3) | its name |
+ * | `fallback` | a file call has failed, as it does on some file systems, but not on ext4 | an errno(3) | its name |
  * | `early-reader` | see `tracer/fs/lazy_files.c` | | the path |
  * | `thread`, `pause` | see `tracer/stepping.c` | | |
  * | `spin`, `hang` | a thread waits in a busy loop, or has used up the real time | | the thread and its place |

@@ -87,3 +87,17 @@ os.fsync(file); mmap.mmap(file, 0)'`;
     t.regex(seen, /a file with more than 256 MiB of data/);
   },
 );
+
+needs(TRACER, 'python3').serial('each refused feature of ext4 is named', async (t) => {
+  const script = `python3 -uSc '
+import ctypes, os
+libc, long = ctypes.CDLL(None), ctypes.c_long
+libc.open(b".", os.O_TMPFILE | os.O_RDWR, 0o600)
+libc.renameat2(-100, b"original", -100, b"settings", 2)
+libc.fallocate(os.open("original", os.O_RDWR), 3, long(0), long(4096))
+libc.setxattr(b"original", b"user.a", b"b", long(1), 0)'`;
+  t.regex(
+    (await run(t, script, '')).log.join(),
+    /O_TMPFILE was refused.*EXCHANGE was refused.*PUNCH_HOLE was refused.*setxattr was refused/,
+  );
+});

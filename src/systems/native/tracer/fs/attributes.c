@@ -63,6 +63,19 @@ enum action emulate_utimes(struct thread *thread) {
   return finish_call(thread, to_result(utimensat(AT_FDCWD, place.real, times, AT_SYMLINK_NOFOLLOW)));
 }
 
+/** Refuses what ext4 can do, and tells the simulator that the program goes on with its fallback. */
+enum action refuse_feature(struct thread *thread, const char *name, int error) {
+  add_notice("fallback", error, name);
+  return finish_call(thread, -error);
+}
+
+/** Tools that copy files set the attributes of the system in passing, but those of the user hold data. */
+enum action refuse_setxattr(struct thread *thread) {
+  char start[5];
+  const bool is_data = read_memory(thread->tid, thread->call.arg2, start, sizeof start) && memcmp(start, "user.", sizeof start) == 0;
+  return is_data ? refuse_feature(thread, "setxattr", EOPNOTSUPP) : refuse_as_unsupported(thread);
+}
+
 /** For extended attributes, which many file systems lack. */
 enum action refuse_as_unsupported(struct thread *thread) {
   return finish_call(thread, -EOPNOTSUPP);

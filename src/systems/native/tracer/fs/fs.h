@@ -125,7 +125,8 @@ after_handler after_getdents;
 before_handler emulate_mkdir, emulate_mknod, emulate_symlink, emulate_link, emulate_unlink, emulate_rename;
 int64_t create_socket_file(struct thread *thread, const char *name);
 int64_t find_socket_file(struct thread *thread, const char *name);
-before_handler emulate_chmod, emulate_chown, emulate_utimes, refuse_as_unsupported, refuse_as_missing;
+before_handler emulate_chmod, emulate_chown, emulate_utimes, refuse_as_unsupported, refuse_as_missing, refuse_setxattr;
+enum action refuse_feature(struct thread *thread, const char *name, int error);
 
 /* writes.c, transfers.c */
 extern bool is_disk_full;

@@ -1,7 +1,7 @@
 /** The calls that add, remove and move names. The tracer makes them itself, in the host's folder. */
 #include "fs.h"
 
-enum { NO_REPLACE = 1 };
+enum { NO_REPLACE = 1, EXCHANGE = 2 };
 
 /** Removes from `mode` the bits of the thread's umask; see proc_pid_status(5). */
 static mode_t apply_umask(struct thread *thread, mode_t mode) {
@@ -98,6 +98,7 @@ enum action emulate_rename(struct thread *thread) {
   const struct arguments call = get_arguments(thread);
   struct place from, to;
   struct stat moved, replaced;
+  if ((uint32_t)call.a5 == EXCHANGE) return refuse_feature(thread, "renameat2 with RENAME_EXCHANGE", EINVAL);
   int result = (uint32_t)call.a5 > NO_REPLACE ? -EINVAL : resolve_existing(thread, call.a1, call.a2, AT_SYMLINK_NOFOLLOW, &from);
   if (result == 0) result = resolve(thread, call.a3, call.a4, AT_SYMLINK_NOFOLLOW, &to);
   if (result == 0 && to.exists && call.a5 & NO_REPLACE) result = -EEXIST;

@@ -42,7 +42,7 @@ enum action before_open(struct thread *thread) {
   const int flags = call.a3 & O_PATH ? call.a3 & (O_PATH | O_NOFOLLOW) : call.a3;
   const bool follows_link = !(flags & O_NOFOLLOW) && !(flags & O_CREAT && flags & O_EXCL);
   // The undo log needs a name for each file. Programs fall back to a temporary one.
-  if ((flags & O_TMPFILE) == O_TMPFILE) return finish_call(thread, -EOPNOTSUPP);
+  if ((flags & O_TMPFILE) == O_TMPFILE) return refuse_feature(thread, "open with O_TMPFILE", EOPNOTSUPP);
   struct place place;
   int error = (flags & O_CREAT ? resolve : resolve_existing)(thread, call.a1, call.a2, follows_link ? 0 : AT_SYMLINK_NOFOLLOW, &place);
   if (error == 0 && !(flags & O_PATH)) error = prepare_write(thread, &place, flags);

@@ -195,7 +195,8 @@ enum action before_fallocate(struct thread *thread) {
   const off_t offset = thread->call.arg3, size = thread->call.arg4, end = thread->call.arg3 + thread->call.arg4;
   struct stat status;
   if (offset < 0 || size <= 0 || end < 0) return CONTINUE;
-  if (mode & ~FALLOC_FL_KEEP_SIZE) return finish_call(thread, -EOPNOTSUPP);
+  if (mode & ~FALLOC_FL_KEEP_SIZE)
+    return refuse_feature(thread, mode & FALLOC_FL_PUNCH_HOLE ? "fallocate with FALLOC_FL_PUNCH_HOLE" : "fallocate that zeroes or moves a range", EOPNOTSUPP);
   if (!find_written_file(thread, thread->call.arg1, &status)) return CONTINUE;
   if (is_disk_full && count_fitting_bytes(&status, offset, size) < size) {
     add_record("no-space", 0, 0, 0);
