@@ -10,6 +10,8 @@ export interface FileStep {
   readonly path: string;
   /** The new path of a rename. */
   readonly target?: string | undefined;
+  /** Where a write lies. It begins over the old bytes of the first block, or else extends the file, or does neither. */
+  readonly part?: 'head' | 'end' | 'middle' | undefined;
   /** Where the service starts. All paths are absolute. */
   readonly folder: string;
   /** Returns the lines of a simulated Node that make the call. */

@@ -4,39 +4,8 @@ import type { CrashForm, CrashPoint } from '../scenario/rounds/scripts.ts';
 import type { Context } from './context.ts';
 import type { Nemesis } from './nemesis.ts';
 
-/** A row begins no further run once it has tried so many points. */
-export const MAX_CRASH_POINTS = 40;
 /** For a program whose names of files defeat the masking. */
 const MAX_LISTED_POINTS = 1000;
-
-export function listCrashForms(kind: string): readonly CrashForm[] {
-  return kind === 'kill' ? ['kill'] : ['all', 'some'];
-}
-
-export function isTried({ tried }: CrashPoint): boolean {
-  return tried.includes('kill') || (tried.includes('all') && tried.includes('some'));
-}
-
-/** The name of a point begins with its call. */
-export function isPlainWrite({ name }: CrashPoint): boolean {
-  return /^(?:write|sync) /.test(name);
-}
-
-/** Joins what several runs have seen. */
-export function mergeCrashPoints(points: readonly CrashPoint[]): readonly CrashPoint[] {
-  const merged = new Map<string, CrashPoint>();
-  for (const point of points) {
-    const known = merged.get(point.name) ?? point;
-    merged.set(point.name, {
-      ...known,
-      passes: Math.max(known.passes, point.passes),
-      isOfRecovery: known.isOfRecovery && point.isOfRecovery,
-      tried: [...new Set([...known.tried, ...point.tried])],
-      hasStoppedAll: known.hasStoppedAll || point.hasStoppedAll,
-    });
-  }
-  return [...merged.values()];
-}
 
 export class CrashPointWatch {
   readonly points: Map<string, CrashPoint>;
@@ -46,8 +15,12 @@ export class CrashPointWatch {
   readonly mappedFiles = new Set<string>();
   /** Whether this run goes on with the points of an earlier one. */
   readonly isContinued: boolean;
-  /** The point of the latest crash. */
-  lastHit: string | undefined;
+  /** For each host, the forms of its latest power failure that would have left different disks. */
+  readonly distinctForms = new Map<number, readonly CrashForm[]>();
+  /** The latest crash at a point. */
+  lastHit: CrashPoint['trigger'];
+  /** The hosts that are shutting down. Undefined before the first shutdown. */
+  stopping: readonly number[] | undefined;
   readonly #lastTicks = new Map<CrashPoint, number>();
   readonly #context: Context;
   readonly #nemesis: Nemesis;
@@ -80,13 +53,6 @@ export class CrashPointWatch {
     return !hasWritten || !this.#nemesis.isUp(host);
   }
 
-  /** Returns the points of the crashes that have led to this one, back to one under load. Any crash leads to a plain start. */
-  listTriggers({ trigger = '', isOfRecovery }: CrashPoint): readonly CrashPoint[] {
-    const earlier = this.points.get(trigger);
-    if (earlier) return [earlier, ...(earlier.isOfRecovery ? this.listTriggers(earlier) : [])];
-    return isOfRecovery ? [...this.points.values()].sort((a, b) => b.passes - a.passes).slice(0, 1) : [];
-  }
-
   listPassedSince(tick: number): readonly CrashPoint[] {
     return [...this.#lastTicks].flatMap(([point, lastTick]) => (lastTick >= tick ? point : []));
   }
@@ -94,10 +60,13 @@ export class CrashPointWatch {
   addPass(host: number, name: string): void {
     if (!this.hasBegun || !this.#context.limits.groups.some(({ hosts }) => hosts.includes(host))) return;
     if (this.points.size >= MAX_LISTED_POINTS && !this.points.has(name)) return;
+    const isStopping = this.stopping?.includes(host) === true;
     const point = this.points.get(name) ?? {
       name,
       passes: 0,
-      isOfRecovery: true,
+      isOfRecovery: !isStopping,
+      isOfShutdown: isStopping,
+      crashCount: 0,
       trigger: this.lastHit,
       tried: [],
       hasStoppedAll: false,
@@ -109,7 +78,7 @@ export class CrashPointWatch {
     const count = (passes.counts.get(host) ?? 0) + 1;
     passes.counts.set(host, count);
     point.passes = Math.max(point.passes, count);
-    point.isOfRecovery &&= this.#isRecovering(host);
+    if (!isStopping && !this.#isRecovering(host)) [point.isOfRecovery, point.isOfShutdown] = [false, false];
     this.points.set(name, point);
     this.passes.set(name, passes);
     this.#lastTicks.set(point, this.#context.tick);

@@ -33,6 +33,7 @@ export interface Hits {
   /** Only for a run that has tried crash points. */
   readonly crashPoints?: readonly CrashPoint[];
   readonly mappedFiles?: readonly string[];
+  readonly hasShutDown?: boolean;
 }
 
 /** A store that its baseline could not start gets no faults. */
@@ -67,9 +68,13 @@ export class Interpreter implements Stage {
   get played(): Played {
     const { scenario, aimedMoments, hitHosts, lastWrite, takeoverCount } = this.context;
     const acts = [...scenario.acts, ...this.#log.acts.filter((act) => !this.#log.idle.has(act))];
-    const { points, mappedFiles } = this.crashPoints;
+    const { points, mappedFiles, stopping } = this.crashPoints;
     const triesPoints = findScripts(scenario)?.rounds.some(({ play }) => play === 'crash-points');
-    const tried = triesPoints && { crashPoints: [...points.values()], mappedFiles: [...mappedFiles] };
+    const tried = triesPoints && {
+      crashPoints: [...points.values()],
+      mappedFiles: [...mappedFiles],
+      hasShutDown: !!stopping,
+    };
     return {
       scenario: withScripts({ ...scenario, acts: acts.sort((a, b) => a.at - b.at) }, undefined),
       outages: this.nemesis.outages,
@@ -84,13 +89,18 @@ export class Interpreter implements Stage {
     const isPlaying = (): boolean => context.tick >= 0 && context.tick < this.#healTick - 1;
     recorder.listen((event) => isPlaying() && context.addEvent(event));
     recorder.observe({
-      record: (event) => context.watch.record(event),
+      record: (event) => {
+        context.watch.record(event);
+        if (event.kind === 'exit')
+          crashPoints.stopping &&= crashPoints.stopping.filter((host) => host !== event.host);
+      },
       disks: context.watch.disks,
       onListen: (host, port) => {
         if (port === (context.scenario.hosts[host - 1]?.process?.port ?? port))
           context.listenTicks.set(host, context.tick);
       },
       onCrashPoint: (host, point) => isPlaying() && crashPoints.addPass(host, point),
+      onPowerFailure: (host, forms) => crashPoints.distinctForms.set(host, forms),
       onMappedWrite: (_, path) => crashPoints.mappedFiles.add(path),
     });
   }

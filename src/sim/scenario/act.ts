@@ -2,6 +2,7 @@ import type { Ratio } from '../../base/lib/ratio.ts';
 import type { Operation } from '../../base/model/operation.ts';
 import type { AimedFault } from './faults/aimed/aimed-fault.ts';
 import type { HostAction } from './faults/host-faults.ts';
+import type { DiskState } from './faults/hosts/host-controls.ts';
 import type { LinkFault } from './faults/link-faults.ts';
 import type { HostSelector } from './host-selector.ts';
 
@@ -42,10 +43,12 @@ export type Action =
       readonly hosts: HostSelector;
       readonly points: readonly string[];
       readonly effect: 'kill' | 'crash';
-      readonly unsynced?: 'lost';
+      readonly unsynced?: DiskState;
       readonly until: number;
       readonly waitTicks: number;
       readonly downTicks: number;
+      /** The hosts that have not halted stay down so much longer. */
+      readonly lagTicks?: number;
     }
   /** Cancels, pauses or resumes the pending ring change, if there is one. */
   | { readonly kind: 'steer'; readonly command: RingChangeCommand }

@@ -56,6 +56,8 @@ const LOSS_CAUSES = {
     'was synced only in another range, which leaves the rest unsynced, as observed on ext4 and XFS',
   'data-only': 'had only its data synced, which leaves a change of its name unsynced, as observed on ext4',
   'failed-sync': 'had a sync that failed, and Linux does not retry such writes',
+  evicted:
+    'had a sync that failed and a later one of the same page, so Linux loses these bytes only if it has evicted that page in between',
 } as const;
 export type LossCause = keyof typeof LOSS_CAUSES;
 

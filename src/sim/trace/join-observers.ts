@@ -2,7 +2,7 @@ import type { DiskObserver } from './disk-event.ts';
 import type { SocketObserver } from './socket-event.ts';
 
 export type AddedObserver = Required<
-  Pick<SocketObserver, 'record' | 'onListen' | 'onCrashPoint' | 'onMappedWrite'>
+  Pick<SocketObserver, 'record' | 'onListen' | 'onCrashPoint' | 'onMappedWrite' | 'onPowerFailure'>
 > & {
   readonly disks: DiskObserver;
 };
@@ -18,6 +18,7 @@ export function joinObservers(first: SocketObserver | undefined, added: AddedObs
     onListen: (...values) => tell((one) => one.onListen?.(...values)),
     onCrashPoint: (...values) => tell((one) => one.onCrashPoint?.(...values)),
     onMappedWrite: (...values) => tell((one) => one.onMappedWrite?.(...values)),
+    onPowerFailure: (...values) => tell((one) => one.onPowerFailure?.(...values)),
     disks: {
       record: (event) => tell((one) => one.disks?.record(event)),
       get followsChanges(): boolean {

@@ -3,6 +3,7 @@
  * trace or its digest, and exist only in a run that has an observer.
  */
 
+import type { CrashForm } from '../scenario/rounds/scripts.ts';
 import type { Breakpoint } from './breakpoint.ts';
 import type { DiskObserver } from './disk-event.ts';
 import type { FileWatch } from './file-watch.ts';
@@ -55,6 +56,8 @@ export interface SocketObserver {
   onCrashPoint?(host: number, point: string, kind: 'change' | 'sync'): void;
   /** A service has got a writable shared mapping of a file, also in the set-up. Writes through it have no crash points. */
   onMappedWrite?(host: number, path: string): void;
+  /** A host loses power, and only these forms of the failure would leave different disks. */
+  onPowerFailure?(host: number, forms: readonly CrashForm[]): void;
   readonly onListen?: (host: number, port: number) => void;
   readonly onProcessListen?: (host: number, port: number, process: ListeningProcess) => void;
   /** A program has looked up a name that no host has. */

@@ -4,6 +4,7 @@ import type {
   ClockFault,
   DiskAtRestart,
   DiskFault,
+  DiskState,
   HostControls,
   Preempt,
   SignalName,
@@ -34,7 +35,7 @@ export class SimulatedHostControls<Node extends HostedNode> implements HostContr
     return this.#world.now;
   }
 
-  crash(host: Host<Node>, unsynced?: 'lost', isForever?: true): void {
+  crash(host: Host<Node>, unsynced?: DiskState, isForever?: true): void {
     this.#world.crash(host, unsynced, isForever);
   }
 

@@ -1,6 +1,7 @@
 import type { NodeId, Tick, Ticks, Timer } from '../../base/lib/numbers.ts';
 import type { Key } from '../../base/model/ids.ts';
 import type { StoredRecord } from '../../base/model/record.ts';
+import type { DiskState } from '../scenario/faults/hosts/host-controls.ts';
 import type { PlacedRecord } from '../trace/event.ts';
 import type { AnyLogEntry, AnyMessage, AnyNote } from '../trace/kinds.ts';
 
@@ -16,7 +17,7 @@ export interface HostedNode {
   /** Handles a message from another node. */
   receive(from: NodeId, message: AnyMessage, now: Tick): void;
   /** Called when the power fails, outside of a step. Returns entries that still reach the disk. */
-  losePower?(now: Tick, unsynced?: 'lost'): readonly AnyLogEntry[];
+  losePower?(now: Tick, unsynced?: DiskState): readonly AnyLogEntry[];
   /** Returns a timer's name for the trace, if the node names its timers. */
   timerName?(timer: Timer): string;
   /** Returns the node's members and records for observers and checkers. Must not have side effects. */

@@ -1,7 +1,7 @@
 import { assert, missing, must } from '../../base/lib/assert.ts';
 import type { NodeId, Tick, Timer } from '../../base/lib/numbers.ts';
 import type { Act } from '../scenario/act.ts';
-import type { DiskAtRestart } from '../scenario/faults/hosts/host-controls.ts';
+import type { DiskAtRestart, DiskState } from '../scenario/faults/hosts/host-controls.ts';
 import type { LatencyShape } from '../scenario/faults/links/latency-shape.ts';
 import { hasSharedSetUp, type Scenario } from '../scenario/scenario.ts';
 import type { AnyMessage } from '../trace/kinds.ts';
@@ -129,7 +129,7 @@ export class World<Node extends HostedNode> {
   }
 
   /** Crashes a host. It loses everything that is not durable, and sends and receives nothing until restarted. */
-  crash(host: Host<Node>, unsynced?: 'lost', isForever?: true): void {
+  crash(host: Host<Node>, unsynced?: DiskState, isForever?: true): void {
     const isDown = host.state === 'crashed' || host.state === 'waiting';
     if (isDown && !isForever) return;
     host.isDead ||= isForever === true;

@@ -1,6 +1,6 @@
 /**
- * Passes the records of `tracer/fs/crash_points.c` to the kernel. A `point` holds the call and two paths, separated by
- * NUL. With the number 1 it is a question in the middle of a step, and the next request only answers it.
+ * Passes the records of `tracer/fs/crash_points.c` to the kernel. A `point` holds the call (for a write, with its part) and two
+ * paths, separated by NUL. With the number 1 it is a question in the middle of a step, and the next request only answers it.
  */
 import type { FileStep, ProcessPoints } from '../../sim/kernel/crash-points.ts';
 import type { ProgramInput, ServerOutput, ServerProgram } from './server-program.ts';
@@ -12,8 +12,9 @@ export function withCrashPoints(program: ServerProgram, points: ProcessPoints | 
   const { workingFolder: folder } = program;
   let isAsking = false;
   const pass = ({ bytes }: ServerOutput): boolean => {
-    const [call, path = '', target] = Buffer.from(bytes).toString().split('\0');
-    return points?.pass({ call: call as FileStep['call'], path, target, folder }) === true;
+    const [words = '', path = '', target] = Buffer.from(bytes).toString().split('\0');
+    const [call, part] = words.split(' ') as [FileStep['call'], FileStep['part']];
+    return points?.pass({ call, part, path, target, folder }) === true;
   };
   return {
     ...program,

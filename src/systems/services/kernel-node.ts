@@ -10,7 +10,7 @@ import type { KernelProcess } from '../../sim/kernel/process.ts';
 import type { RunningProgram, SnapshotPoint, Transport } from '../../sim/kernel/program.ts';
 import { replyOnce } from '../../sim/kernel/program.ts';
 import type { RefusedCall } from '../../sim/kernel/refused-call.ts';
-import type { SignalName } from '../../sim/scenario/faults/hosts/host-controls.ts';
+import type { DiskState, SignalName } from '../../sim/scenario/faults/hosts/host-controls.ts';
 import type { CustomProtocol } from '../../sim/scenario/protocol-program.ts';
 import { sanitizeOutput } from '../../sim/trace/format/name.ts';
 import type { AnyLogEntry, AnyMessage, CommonNote } from '../../sim/trace/kinds.ts';
@@ -231,7 +231,7 @@ export class KernelNode implements ServingNode {
     this.#endStep();
   }
 
-  losePower(now: Tick, unsynced?: 'lost'): readonly AnyLogEntry[] {
+  losePower(now: Tick, unsynced?: DiskState): readonly AnyLogEntry[] {
     this.#kernel.now = now;
     return this.#kernel.disk.losePower(unsynced);
   }

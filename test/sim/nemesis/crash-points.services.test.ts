@@ -4,8 +4,8 @@ import test from 'ava';
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
 import { formatScenario } from '../../../src/runner/open/parse/format-scenario.ts';
 import { runAndJudge } from '../../../src/runner/run/judge-run.ts';
-import { isTried } from '../../../src/sim/nemesis/crash-point-watch.ts';
 import { findScripts } from '../../../src/sim/nemesis/interpreter.ts';
+import { isTried } from '../../../src/sim/nemesis/tried-points.ts';
 import { CORPUS_FOLDER } from '../../corpus/stores.ts';
 import { runFirstOfRow } from '../../runner/search/grade/run-row.ts';
 import { loadCluster, runCluster } from '../../systems/services/small-cluster.ts';
@@ -87,7 +87,7 @@ test('a run that goes on with the points waits for one that needs many writes', 
   const plan = {
     name: 'kill-all',
     attempt: 1,
-    crashPoints: [{ name, passes: 1, tried: [], isOfRecovery: false }],
+    crashPoints: [{ name, passes: 1, tried: [], crashCount: 0, isOfRecovery: false }],
   };
   const { scenario } = await runInMacrotask(() =>
     runAndJudge(buildWith(1, { kinds: ['kill'], actions: [], plan })),
@@ -119,15 +119,30 @@ test('a point that comes every 300 writes after a start also gets a crash at a l
   });
   await runInMacrotask(() => measureHere());
   const name = 'truncate log after write log';
-  const known = (one, tried) => ({ name: one, passes: 1, tried, isOfRecovery: false });
+  const known = (one, tried) => ({ name: one, passes: 1, tried, crashCount: 0, isOfRecovery: false });
   // Points that never come give the run its length.
   const crashPoints = [
     ...[name, ...'abcdefgh'].map((one) => known(one, [])),
-    ...['write log', 'start', 'truncate log'].map((one) => known(`write log after ${one}`, ['kill'])),
+    ...['write end of log', 'start', 'truncate log'].map((one) =>
+      known(`write end of log after ${one}`, ['kill']),
+    ),
   ];
   const plan = { name: 'kill-all', attempt: 1, crashPoints };
   const { scenario } = await runInMacrotask(() =>
     runAndJudge(buildWith(1, { kinds: ['kill'], actions: [], plan })),
   );
   t.is(scenario.acts.filter(({ points }) => points?.includes(name)).length, 2);
+});
+
+test('the points of a shutdown are tried only if the scenario has one', async (t) => {
+  const store = `${RENAMING['store.js']}
+process.on('SIGTERM', () => {
+  for (const key of fs.readdirSync('.')) if (key[0] === 'k') fs.writeFileSync(key, fs.readFileSync(key));
+  process.exit(0);
+});`;
+  for (const faults of ['[kill]', '[kill, term]']) {
+    const cluster = loadCluster(t, formatSingle('once: 1').replace('[kill]', faults), { 'store.js': store });
+    const { grade, failures } = await runFirstOfRow(cluster, 'kill-all');
+    t.deepEqual([grade.hasShutDown, failures.length > 0], new Array(2).fill(faults !== '[kill]'));
+  }
 });

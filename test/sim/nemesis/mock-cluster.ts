@@ -135,7 +135,9 @@ class MockCluster {
     [host.isUp, host.wasKilled] = [false, kind === 'kill'];
     this.emit({
       node: host.node,
-      ...(kind === 'kill' ? { kind: 'noted', note: { kind: 'process-killed' } } : { kind: 'host-crashed' }),
+      ...(kind === 'kill'
+        ? { kind: 'noted', note: { kind: 'process-killed', signal: 'SIGKILL' } }
+        : { kind: 'host-crashed' }),
     });
   }
 

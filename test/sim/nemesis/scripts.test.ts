@@ -3,10 +3,10 @@
 import test from 'ava';
 import { withRoundsPlan } from '../../../src/runner/search/explore/rounds/plan.ts';
 import { allowsProbes } from '../../../src/sim/nemesis/client.ts';
-import { isTried, mergeCrashPoints } from '../../../src/sim/nemesis/crash-point-watch.ts';
 import { findScripts, Interpreter } from '../../../src/sim/nemesis/interpreter.ts';
 import { MomentWatch } from '../../../src/sim/nemesis/moments.ts';
 import { allows, drawVictims, needsRest } from '../../../src/sim/nemesis/nemesis.ts';
+import { isTried, mergeCrashPoints } from '../../../src/sim/nemesis/tried-points.ts';
 import { SwarmRandom } from '../../../src/sim/scenario/swarm/swarm-random.ts';
 import {
   APPEND,
@@ -103,13 +103,13 @@ test('full disks are followed by kills, and failed syncs by power failures', (t)
   );
 });
 
-test('each point gets a power failure that loses all unsynced data, and one that may tear a write', (t) => {
+test('each point gets a power failure for each state of the disk, and a drawn one', (t) => {
   const run = playRow('crash-all', { db: 'hosts: 1' });
   for (const point of [APPEND, COMPACTION, START]) {
     const crashes = listActs(run, 'crash-at').filter(({ points }) => `${points}` === point);
     t.deepEqual(
       new Set(crashes.map(({ effect, unsynced = 'drawn' }) => `${effect} ${unsynced}`).sort()),
-      new Set(['crash drawn', 'crash lost']),
+      new Set(['crash drawn', 'crash lost', 'crash metadata', 'crash newest']),
       point,
     );
   }
@@ -128,10 +128,13 @@ test('kills reach the points of a start and of catching up, and a last restart f
   t.true(listActs(run, 'kill').at(-1).at > kills.at(-1).at);
 });
 
-test('a point is tried once its runs together have had both forms of a power failure', (t) => {
+test('a point is tried once its runs together have had all forms of a power failure', (t) => {
   const isDone = (...forms) =>
     mergeCrashPoints(forms.map((form) => ({ name: 'a', tried: [form] }))).every(isTried);
-  t.deepEqual([isDone('all', 'all'), isDone('some'), isDone('all', 'some')], [false, false, true]);
+  t.deepEqual(
+    [isDone('lost', 'metadata', 'newest'), isDone('drawn'), isDone('lost', 'metadata', 'newest', 'drawn')],
+    [false, false, true],
+  );
 });
 
 test('aimed faults answer only the moments that they aim at', (t) => {
@@ -245,6 +248,8 @@ test('a point is one of the recovery only if no run has passed it under load', (
     tried: [],
     passes: is ? 1 : 5,
     isOfRecovery: is,
+    isOfShutdown: is,
+    crashCount: is ? 0 : 2,
     hasStoppedAll: !is,
   }));
   for (const all of [points, points.toReversed()]) t.deepEqual(mergeCrashPoints(all), [points[1]]);

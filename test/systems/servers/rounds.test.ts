@@ -7,7 +7,7 @@ import { prepareTestcase } from '../../../src/runner/open/load.ts';
 import { runAndJudge } from '../../../src/runner/run/judge-run.ts';
 import { addCoverage, type Coverage, listIdleActions } from '../../../src/runner/run/recovery/coverage.ts';
 import { dropSnapshots } from '../../../src/runner/run/snapshots.ts';
-import { isTried } from '../../../src/sim/nemesis/crash-point-watch.ts';
+import { isTried } from '../../../src/sim/nemesis/tried-points.ts';
 import { runFirstOfRow } from '../../runner/search/grade/run-row.ts';
 import { IS_SOAK } from '../../soak.ts';
 import { buildReleased } from '../../store/server/build-released.ts';
@@ -236,5 +236,5 @@ testWith([REDIS.program], 'Redis keeps its writes through power failures at its 
     .filter(isTried)
     .map(({ name }) => name)
     .join('\n');
-  for (const call of [/^write \S*aof/m, /^sync \S*aof/m]) t.regex(tried, call);
+  for (const call of [/^write end of \S*aof/m, /^sync \S*aof/m]) t.regex(tried, call);
 });

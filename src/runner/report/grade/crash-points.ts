@@ -1,7 +1,7 @@
 /** What the rows say of their crash points. */
 
 import { formatCount, joinWithAnd } from '../../../base/lib/words.ts';
-import { isTried } from '../../../sim/nemesis/crash-point-watch.ts';
+import { isDangerous, isTried } from '../../../sim/nemesis/tried-points.ts';
 import type { Baseline } from '../../../sim/scenario/baseline.ts';
 import type { Row } from '../../search/grade/row.ts';
 
@@ -12,7 +12,7 @@ export interface CrashPointReport {
   readonly untried: readonly string[];
 }
 
-const MAX_NAMED_FILES = 3;
+const MAX_NAMES = 3;
 
 export function reportCrashPoints({ crashPoints }: Row): CrashPointReport | undefined {
   const listNames = (points: typeof crashPoints): readonly string[] => points.map(({ name }) => name);
@@ -29,20 +29,40 @@ export function describeCrashPoints(rows: readonly Row[], baseline: Baseline | u
     const { tried = [], partial = [], untried = [] } = reportCrashPoints(row) ?? {};
     const total = tried.length + untried.length;
     const some = partial.length > 0 ? `, ${partial.length} of them with only some hosts stopped there` : '';
+    const begunCount = row.crashPoints.filter((point) => point.tried.length > 0).length - tried.length;
+    const begun = begunCount > 0 ? `, and at ${begunCount} more with only some states of the disk` : '';
+    const left = row.crashPoints.filter((point) => isDangerous(point) && point.tried.length === 0);
+    const names = joinSome(
+      left.map(({ name }) => `\`${name}\``),
+      'others in grade.json',
+    );
+    const rest = names && !row.hasFailed ? `; not tried: ${names}` : '';
     return total === 0
       ? []
-      : `${row.situation.title} at ${tried.length} of ${formatCount(total, 'crash point')}${some}`;
+      : `${row.situation.title} at ${tried.length} of ${formatCount(total, 'crash point')}${some}${begun}${rest}`;
   });
   const mapped = [
     ...new Set(rows.flatMap(({ runs }) => runs.flatMap(({ mappedFiles = [] }) => mappedFiles))),
   ];
-  const files = joinWithAnd([
-    ...mapped.slice(0, MAX_NAMED_FILES),
-    ...(mapped.length > MAX_NAMED_FILES ? ['other files'] : []),
-  ]);
+  const files = joinSome(mapped, 'other files');
   return [
-    ...(counts.length > 0 ? counts : explainNoPoint(rows, baseline)),
+    ...(counts.length > 0 ? [...counts, ...describeGaps(rows)] : explainNoPoint(rows, baseline)),
     ...(files ? [`writes through the mapping of ${files} have no system call, and so no crash point`] : []),
+  ];
+}
+
+function joinSome(names: readonly string[], rest: string): string {
+  return joinWithAnd([...names.slice(0, MAX_NAMES), ...(names.length > MAX_NAMES ? [rest] : [])]);
+}
+
+function describeGaps(rows: readonly Row[]): readonly string[] {
+  const hasShutDown = rows.some(({ runs }) => runs.some((run) => run.hasShutDown));
+  const hasCompacted = rows.some((row) =>
+    row.crashPoints.some((one) => isDangerous(one) && !one.isOfRecovery),
+  );
+  return [
+    `no crash point was tried in the first start${hasShutDown ? '' : ' or in a shutdown'}`,
+    ...(hasCompacted ? [] : ['no compaction was seen: no file was replaced or shortened under load']),
   ];
 }
 

@@ -1,5 +1,6 @@
 import type { Dice } from '../../../base/lib/random.ts';
 import type { Ratio } from '../../../base/lib/ratio.ts';
+import type { DiskState } from '../../scenario/faults/hosts/host-controls.ts';
 import type { AnyLogEntry } from '../../trace/kinds.ts';
 import type { Recovery } from '../../world/disk/disk-content.ts';
 import type { HostDisk } from '../../world/disk/host-disk.ts';
@@ -16,7 +17,7 @@ export class DiskLog {
   /** The entries that were durable when the host booted. A corrupted one is undefined. */
   readonly saved: readonly unknown[];
   /** Returns the entries that still reach the disk when the power fails. */
-  onPowerFailure: (unsynced?: 'lost') => readonly unknown[] = () => [];
+  onPowerFailure: (unsynced?: DiskState) => readonly unknown[] = () => [];
   /** The share of real files that is to be corrupted before a program sees them. */
   rot: Ratio | undefined;
   readonly #disk: HostDisk;
@@ -68,7 +69,7 @@ export class DiskLog {
   }
 
   /** Called when the power fails. Returns what the disk still stores. */
-  losePower(unsynced?: 'lost'): readonly AnyLogEntry[] {
+  losePower(unsynced?: DiskState): readonly AnyLogEntry[] {
     return this.onPowerFailure(unsynced).map(encode);
   }
 

@@ -1,12 +1,13 @@
 import { Queue } from '../../../base/lib/queue.ts';
+import type { DiskState } from '../../scenario/faults/hosts/host-controls.ts';
 import type { LossCause } from '../../trace/disk-event.ts';
 import type { Machine } from '../machine.ts';
 import type { KernelProcess } from '../process.ts';
-import type { ByteRange, Change, InodeId, SyncScope } from './change.ts';
+import type { ByteRange, Change, InodeId, SyncScope, Write } from './change.ts';
 import { alters, altersLayout, clipToPages, mergeRanges } from './change.ts';
 import type { DiskLog } from './disk-log.ts';
 import type { DiskReporter } from './disk-reporter.ts';
-import { chooseSurvivors, getList, type Survivor } from './survivors.ts';
+import { chooseSurvivors, getList, listDistinctForms, listSurvivors, type Survivor } from './survivors.ts';
 
 /** Whoever holds the bytes of a host's files. Both methods return entries for the disk's log, if it keeps any. */
 export interface ByteHolder<C extends Change> {
@@ -29,7 +30,7 @@ const CONTENTS_DELAY_MS = 30_000;
 /** A periodic commit is not placed right after a write, where it would come between any append and its sync. */
 const MIN_COMMITTED_AGE_MS = 100;
 
-type CacheMachine = Pick<Machine, 'now' | 'dice' | 'startTimer' | 'host' | 'monitor'>;
+type CacheMachine = Pick<Machine, 'now' | 'dice' | 'startTimer' | 'host' | 'monitor' | 'observer'>;
 
 /** A change with its position among all changes of this boot. */
 interface Numbered<C> {
@@ -73,13 +74,15 @@ export class PageCache<C extends Change> {
     disk.onPowerFailure = (unsynced) => {
       // A host without power can start no timer, and writes nothing back.
       this.#pendingTimers.add('metadata').add('contents');
+      // Writes through mappings are found only now, although they may be much older.
+      const lastWrite = inOrder([...this.#writes.values()].flat()).at(-1);
       holder.reportChanges?.();
-      return holder.keep(this.#losePower(unsynced));
+      return holder.keep(this.#losePower(unsynced, lastWrite));
     };
   }
 
-  #losePower(unsynced: 'lost' | undefined): readonly Survivor<C>[] {
-    const { now, dice } = this.#machine;
+  #losePower(unsynced: DiskState | undefined, lastWrite: C | undefined): readonly Survivor<C>[] {
+    const { now, dice, host, observer } = this.#machine;
     const cached = [...this.#writes.values()].flat();
     const pending = [...this.#inFlight, this.#metadata, cached].flat();
     // Once the periodic commits have begun, the last one may have been at any moment.
@@ -87,10 +90,13 @@ export class PageCache<C extends Change> {
     const committed = cached.filter(
       ({ number, tick }) => number <= this.#committedCount || tick < commitTick,
     );
-    const chosen =
-      unsynced === 'lost' || this.#disk.isStalled
-        ? []
-        : chooseSurvivors(inOrder(pending), dice, this.#disk, new Set(inOrder(committed)));
+    const [changes, journaled] = [this.#disk.isStalled ? [] : inOrder(pending), new Set(inOrder(committed))];
+    observer?.onPowerFailure?.(host, listDistinctForms(changes, journaled));
+    const writes = changes.filter((change): change is C & Write => change.kind === 'write');
+    const newest = writes.find((write) => write === lastWrite) ?? writes.at(-1);
+    const chosen = unsynced
+      ? listSurvivors(changes, unsynced, newest)
+      : chooseSurvivors(changes, dice, this.#disk, journaled);
     const byChange = new Map(chosen.map((survivor) => [survivor.change, survivor]));
     const all = [pending, ...this.#dropped].flat().sort((a, b) => a.number - b.number);
     const survivors = all.flatMap(({ change, stored }) => {
@@ -192,9 +198,19 @@ export class PageCache<C extends Change> {
       [...this.#metadata.splice(0, last ? this.#metadata.indexOf(last) + 1 : 0), ...whole],
       () => {
         for (const [entry, part] of parts) entry.stored = mergeRanges([...(entry.stored ?? []), part]);
+        this.#markEvicted(inode, [...whole.map(({ change }) => change as C & Write), ...parts.values()]);
         onDone();
       },
     );
+  }
+
+  /** Marks the dropped writes that Linux would have stored with these ranges, had their pages stayed in the cache. */
+  #markEvicted(inode: InodeId, synced: readonly ByteRange[]): void {
+    for (const entry of this.#dropped.flat()) {
+      const write = entry.change as C & Write;
+      if (write.inode === inode && synced.some((range) => clipToPages(write, range).length === write.length))
+        entry.cause = 'evicted';
+    }
   }
 
   #scheduleWriteBack(what: 'metadata' | 'contents'): void {

@@ -9,9 +9,12 @@
  *
  * Source: Pillai et al., "All file systems are not created equal", OSDI 2014, table 1.
  */
+
 import type { Dice } from '../../../base/lib/random.ts';
+import type { DiskState } from '../../scenario/faults/hosts/host-controls.ts';
+import type { CrashForm } from '../../scenario/rounds/scripts.ts';
 import type { ByteRange, Change, InodeId, Write } from './change.ts';
-import { BLOCK_BYTES, isAppend, mergeRanges, roundUpToBlock } from './change.ts';
+import { BLOCK_BYTES, clipToPages, isAppend, mergeRanges, roundUpToBlock } from './change.ts';
 
 /** A change that has reached the disk. */
 export interface Survivor<C extends Change> {
@@ -80,6 +83,34 @@ export function chooseSurvivors<C extends Change>(
     if (parts !== undefined) return [{ change, ranges: mergeRanges(parts) }];
     return kept.has(change) ? [{ change }] : [];
   });
+}
+
+/** Like `chooseSurvivors`, for a named state. The blocks of the `newest` write hold all other writes to them too. */
+export function listSurvivors<C extends Change>(
+  changes: readonly C[],
+  state: DiskState,
+  newest: Write | undefined,
+): readonly Survivor<C>[] {
+  if (state === 'lost') return [];
+  return changes.flatMap((change): Survivor<C>[] => {
+    if (change.kind !== 'write') return [{ change }];
+    const part = state === 'newest' && change.inode === newest?.inode && clipToPages(change, newest);
+    return part && part.length > 0 ? [{ change, ranges: [part] }] : [];
+  });
+}
+
+/** Leaves out each state that equals the one before it, and the draw if it can only repeat a state. */
+export function listDistinctForms(
+  changes: readonly Change[],
+  committed: ReadonlySet<Change>,
+): readonly CrashForm[] {
+  const writes = changes.filter((change) => change.kind === 'write');
+  const isDivisible = (write: Write): boolean => committed.has(write) || split(write, BLOCK_BYTES).length > 1;
+  const forms: CrashForm[] = ['lost'];
+  if (writes.length < changes.length) forms.push('metadata');
+  if (writes.length > 0) forms.push('newest');
+  if (changes.length > 1 || writes.some(isDivisible)) forms.push('drawn');
+  return forms;
 }
 
 /** Draws a number from 0 to `most`. Both ends are likely, however large `most` is. */

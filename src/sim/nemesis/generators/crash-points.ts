@@ -1,37 +1,30 @@
 /**
- * Ends the hosts at each step of their work on files. It waits for several points at once, the rare ones first, and
- * writes between two crashes. A point is awaited only after it has been passed, since the first snapshot has no
- * predecessor to destroy. The same script goes on with the points that an earlier run has left.
+ * Ends the hosts at each step of their work on files, in the order of `chooseNextCrash`, and writes between two crashes.
+ * The same script goes on with the points that an earlier run has left.
  */
 
 import { must } from '../../../base/lib/assert.ts';
 import { hashText } from '../../../base/lib/hash.ts';
-import { rotate } from '../../../base/lib/order.ts';
 import type { CrashForm, CrashPoint, Round } from '../../scenario/rounds/scripts.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import type { Ticks } from '../context.ts';
-import { isPlainWrite, listCrashForms, MAX_CRASH_POINTS } from '../crash-point-watch.ts';
 import { type FaultGenerator, LONG, type Stage } from '../generator.ts';
-import { type Crashes, keepBursting, keepWriting, readUnderLeader } from './crash-requests.ts';
+import { type Candidate, chooseNextCrash, type NextCrash, testRarity } from '../next-crash.ts';
+import { isPlainWrite, isTried, listCoveredForms, listOpenForms } from '../tried-points.ts';
+import { keepBursting, keepWriting, readUnderLeader } from './crash-requests.ts';
 
 /** Small stores often compact their logs after a hundred entries. After so many writes without any news, the script ends. */
 const PATIENT_WRITES = 128;
 /** A first run has about this many writes. If they do not bring a known point back, it depends on a timer or on chance. */
 const MAX_IDLE_WRITES = 512;
 const WRITES_PER_FAILOVER = 64;
-/** A point is rare if another has been passed more than so many times as often. */
-const RARITY = 4;
 const DOWN_TICKS = 4;
 const SHORT_STEP_TICKS = 16;
 const LAG_WRITES = 64;
 const CATCH_UP_STEPS = 3;
 const MAX_FAILOVERS = 30;
-/** A crash is repeated up to so many times for a point of its recovery, which may need a certain damage. */
-const MAX_TRIGGERS = 3;
-/** Each interrupted recovery can show new points, which must not keep those under load waiting. */
-const MAX_RECOVERY_CRASHES = 2;
 const MAX_SPORADIC_PASSES = 3;
-const STEPS_PER_WIDENING = 3;
+const CRASHES_PER_LAG = 4;
 
 /** Where a majority must stay up, it ends one host at a time. */
 export function atEachCrashPoint(kind: 'kill' | 'crash'): FaultGenerator {
@@ -44,10 +37,7 @@ export function atEachCrashPoint(kind: 'kill' | 'crash'): FaultGenerator {
     } as const;
     if (crashPoints === undefined)
       return baseline.writesFiles === false ? [] : [{ ...step, failovers: 2 * LONG, rest: 1 }];
-    const openCount = crashPoints.reduce(
-      (count, { tried }) => count + listCrashForms(kind).length - tried.length,
-      0,
-    );
+    const openCount = crashPoints.flatMap((point) => listOpenForms(point, kind).slice(0, 2)).length;
     return [
       {
         ...step,
@@ -63,7 +53,7 @@ export function* playCrashPoints(stage: Stage, round: Round): Ticks {
   // A point that comes only once may come with the first writes.
   yield* context.wait(round.at, () => crashPoints.isContinued && crashPoints.hasBegun);
   const search = new CrashPointSearch(stage, round);
-  const writes = stage.client.canSend ? keepWriting(stage, search) : keepBursting(stage);
+  const writes = stage.client.canSend ? keepWriting(stage, search.stopped) : keepBursting(stage);
   for (const _ of search.play()) {
     if (context.limits.hasDefaultPace && search.needsWrites()) writes.next();
     yield;
@@ -71,27 +61,31 @@ export function* playCrashPoints(stage: Stage, round: Round): Ticks {
 }
 
 function isEnd(event: RareEvent): boolean {
-  return event.kind === 'host-crashed' || (event.kind === 'noted' && event.note.kind === 'process-killed');
+  return (
+    event.kind === 'host-crashed' ||
+    (event.kind === 'noted' && event.note.kind === 'process-killed' && event.note.signal === 'SIGKILL')
+  );
 }
 
-class CrashPointSearch implements Crashes {
+/** The misses of a point count anew after each crash there, and when another way leads to it. */
+function toMissKey({ name, way, crashCount }: Omit<Candidate, 'misses'>): string {
+  return `${way} ${crashCount} ${name}`;
+}
+
+class CrashPointSearch {
+  /** The hosts that wait at a point for the others. */
   readonly stopped = new Set<number>();
   crashCount = 0;
   readonly #stage: Stage;
   readonly #round: Round;
   readonly #victims: readonly number[];
-  /** The forms and points that need another crash although they have had one, and those that have had a second one. */
-  readonly #repeats = new Map<string, 'due' | 'done'>();
-  readonly #triggerCounts = new Map<string, number>();
+  /** The points whose first crash has tested too little. It counts only if no second one succeeds. */
+  readonly #weak = new Set<CrashPoint>();
+  readonly #misses = new Map<string, number>();
   readonly #lastTick: number;
   readonly #lastWrite: number;
-  /** How many points are awaited at once. It grows while none comes. */
-  #width = 2;
-  #idleSteps = 0;
   /** Set while a host catches up, which needs no further writes. */
   #isWatching = false;
-  /** How many crashes in a row have come at points of the recovery. */
-  #recoveryCrashCount = 0;
   #lastNews = { news: '', writeCount: 0 };
 
   constructor(stage: Stage, round: Round) {
@@ -119,16 +113,17 @@ class CrashPointSearch implements Crashes {
 
   *play(): Ticks {
     const { context, nemesis, crashPoints } = this.#stage;
-    if (crashPoints.isContinued) this.#width = MAX_CRASH_POINTS >> 1;
     // A mixed round has too few writes for a second lag.
-    else yield* this.#round.isMixed ? this.#letHostLag() : this.#interruptCatchUp();
+    if (!crashPoints.isContinued) yield* this.#round.isMixed ? this.#letHostLag() : this.#interruptCatchUp();
+    if (context.limits.scripts?.row?.hasShutdowns) yield* this.#shutDown();
     yield* this.#tryPoints();
     // What is left may belong to catching up, or need more writes. A run that was made for it uses all its time.
     for (let before = -1; this.#hasTime && (before < this.crashCount || crashPoints.isContinued); ) {
       before = this.crashCount;
+      const isAlone = nemesis.listMembers().length === 1;
       if (
-        listCrashForms(this.#round.kind).every((form) =>
-          this.#listOpen(form).every((point) => point.isOfRecovery && nemesis.listMembers().length === 1),
+        this.#listCandidates().every(
+          (point) => isTried(point) || point.isOfShutdown || (point.isOfRecovery && isAlone),
         )
       )
         break;
@@ -175,9 +170,9 @@ class CrashPointSearch implements Crashes {
     const extraCount = (hashText('lag', context.scenario.seed) >>> 0) % (LAG_WRITES / 2);
     const lagging = yield* this.#letHostLag(LAG_WRITES + extraCount);
     this.#isWatching = true;
-    const [form = 'kill'] = listCrashForms(this.#round.kind);
+    const form = this.#round.kind === 'kill' ? 'kill' : 'lost';
     for (let since = context.tick; this.#hasTime && context.tick < since + context.limits.failoverTicks; ) {
-      const open = points.filter(({ tried }) => tried.length === 0);
+      const open = points.filter(({ tried }) => tried.length === 0).map(({ name }) => name);
       if (open.length === 0) break;
       if (yield* this.#crashAt(open, form)) since = context.tick;
     }
@@ -193,95 +188,108 @@ class CrashPointSearch implements Crashes {
     while (this.#hasTime) {
       if (news !== countNews()) [news, since] = [countNews(), context.writtenKeys.length];
       if (context.writtenKeys.length > since + PATIENT_WRITES) return;
-      const forms = rotate(
-        listCrashForms(this.#round.kind),
-        this.crashCount + this.#width + context.scenario.seed,
-      );
-      const [form, points = []] =
-        forms.map((one) => [one, this.#choosePoints(one)] as const).find(([, some]) => some.length > 0) ?? [];
-      const wasRecovering = crashPoints.isRecovering;
-      if (form === undefined) yield* context.wait(context.tick + SHORT_STEP_TICKS);
-      else if (yield* this.#crashAt(points, form)) this.#idleSteps = 0;
-      // An odd step also gives the other form its turn.
-      else if (!wasRecovering && ++this.#idleSteps % STEPS_PER_WIDENING === 0)
-        this.#width += 2 * Math.min(this.#width, crashPoints.points.size) + 1;
+      const { isRecovering } = crashPoints;
+      const next = chooseNextCrash(this.#listCandidates(), {
+        kind: this.#round.kind,
+        seed: context.scenario.seed,
+        isRecovering,
+      });
+      if (next === undefined) {
+        yield* context.wait(context.tick + SHORT_STEP_TICKS);
+        continue;
+      }
+      const isHit = yield* next.aims[0]?.way === 'shutdown'
+        ? this.#shutDown(next)
+        : this.#crashAt(next.names, next.form);
+      for (const aim of next.aims)
+        if (!isHit || aim.way === 'crash') this.#misses.set(toMissKey(aim), aim.misses + 1);
     }
   }
 
   /** A crash at the first pass of a point counts only if the point has not come again. */
   #forgetFirstPasses(): void {
-    const { points, passes } = this.#stage.crashPoints;
-    for (const point of points.values())
-      if ([...(passes.get(point.name)?.counts.values() ?? [])].some((count) => count > 1))
-        point.tried = point.tried.filter(
-          (form) => this.#repeats.get(form + point.name) !== 'due' || !point.hasStoppedAll,
-        );
+    const { passes } = this.#stage.crashPoints;
+    for (const point of this.#weak)
+      if (
+        point.hasStoppedAll &&
+        [...(passes.get(point.name)?.counts.values() ?? [])].some((count) => count > 1)
+      )
+        point.tried = [];
   }
 
-  /** The rare ones come first, and of those the untried ones, in an order that the seed decides. */
-  #listOpen(form: CrashForm): readonly CrashPoint[] {
-    const rank = ({ name }: CrashPoint): number => hashText(name, this.#stage.context.scenario.seed);
-    const isRare = this.#testRarity();
-    return [...this.#stage.crashPoints.points.values()]
-      .filter(({ name, tried }) => !tried.includes(form) || this.#repeats.get(form + name) === 'due')
-      .sort(
-        (a, b) =>
-          Number(isRare(b)) - Number(isRare(a)) || a.tried.length - b.tried.length || rank(a) - rank(b),
-      );
-  }
-
-  #testRarity(): (point: CrashPoint) => boolean {
-    const most = Math.max(...[...this.#stage.crashPoints.points.values()].map(({ passes }) => passes));
-    return ({ passes }) => RARITY * passes < most;
-  }
-
-  #choosePoints(form: CrashForm): readonly CrashPoint[] {
+  #listCandidates(): readonly Candidate[] {
     const { context, crashPoints } = this.#stage;
-    const open = this.#listOpen(form);
-    // All replicas get the time to pass a point for the first time.
-    const isPassed = ({ name }: CrashPoint): boolean =>
-      (crashPoints.passes.get(name)?.firstTick ?? Infinity) + context.stepTicks <= context.tick;
-    const served = open.filter((point) => !point.isOfRecovery && isPassed(point));
-    // Any crash may lead to a sporadic point, so the triggers wait until no new point comes.
-    const isStuck = served.length === 0 || this.#idleSteps >= STEPS_PER_WIDENING;
-    if (!isStuck && this.#recoveryCrashCount >= MAX_RECOVERY_CRASHES)
-      return crashPoints.isRecovering ? [] : served.slice(0, this.#width);
-    // Such a point may come only once, or only with what a certain crash has left behind.
-    const sporadic = open.filter(
-      ({ name, passes, tried, isOfRecovery }) =>
-        isOfRecovery ||
-        (passes <= MAX_SPORADIC_PASSES && !crashPoints.passes.has(name) && !tried.includes(form)),
-    );
-    const triggers = sporadic
-      .filter(({ name }) => isStuck && (this.#triggerCounts.get(name) ?? 0) < MAX_TRIGGERS)
-      .flatMap((point) => crashPoints.listTriggers(point));
-    if (crashPoints.isRecovering)
-      return [
-        ...sporadic,
-        ...triggers.filter(({ name, isOfRecovery }) => isOfRecovery && name !== crashPoints.lastHit),
-      ];
-    return [...new Set([...served.slice(0, this.#width), ...triggers, ...sporadic])];
+    const findWay = (point: CrashPoint): Candidate['way'] => {
+      const { firstTick = Infinity } = crashPoints.passes.get(point.name) ?? {};
+      if (point.isOfShutdown) return 'shutdown';
+      if (point.isOfRecovery) return 'crash';
+      if (firstTick === Infinity && point.passes <= MAX_SPORADIC_PASSES && !this.#weak.has(point))
+        return 'chance';
+      // All replicas get the time to pass a point for the first time.
+      return firstTick + context.stepTicks <= context.tick ? 'load' : 'later';
+    };
+    return [...crashPoints.points.values()].map((point) => {
+      const candidate = { ...point, tried: this.#weak.has(point) ? [] : point.tried, way: findWay(point) };
+      return { ...candidate, misses: this.#misses.get(toMissKey(candidate)) ?? 0 };
+    });
+  }
+
+  /** Sends SIGTERM, and returns whether the hosts were ended at one of the points. They restart in any case. */
+  *#shutDown(next?: NextCrash): Ticks<boolean> {
+    const { context, nemesis, crashPoints } = this.#stage;
+    yield* context.wait(this.#lastTick, () => crashPoints.hasBegun && !crashPoints.isRecovering);
+    const numbers = nemesis.permit(this.#round, this.#victims);
+    yield;
+    if (numbers.length === 0 || !this.#hasTime) return false;
+    nemesis.log.add({
+      kind: 'signal',
+      name: 'SIGTERM',
+      at: context.tick + 1,
+      hosts: { kind: 'numbers', numbers },
+    });
+    crashPoints.stopping = numbers;
+    const until = Math.min(this.#lastTick, context.tick + context.limits.failoverTicks);
+    let isHit = false;
+    while (!isHit && context.tick < until && crashPoints.stopping.length > 0)
+      isHit = yield* this.#crashAt(next?.names ?? [], next?.form ?? 'kill');
+    crashPoints.stopping = [];
+    if (!isHit) nemesis.inject({ kind: this.#round.kind, loses: 'all' }, numbers, context.tick + DOWN_TICKS);
+    return isHit;
   }
 
   /** Waits for the points during one step, and returns whether the hosts were ended at one of them. */
-  *#crashAt(points: readonly CrashPoint[], form: CrashForm): Ticks<boolean> {
+  *#crashAt(names: readonly string[], form: CrashForm): Ticks<boolean> {
     const { context, nemesis, crashPoints } = this.#stage;
     const { tick: at, stepTicks, limits } = context;
     // Other points are due as soon as the recovery is over, and each write until then is wasted.
     const until = Math.min(at + (crashPoints.isRecovering ? SHORT_STEP_TICKS : stepTicks), this.#lastTick);
     const numbers = nemesis.permit(this.#round, this.#victims);
+    const points = names.flatMap((name) => crashPoints.points.get(name) ?? []);
     // The other hosts may need a new leader before they come to a rare point. Hosts that start together need no time.
     const waitTicks = Math.min(
-      !crashPoints.isRecovering && points.some(this.#testRarity()) ? limits.failoverTicks >> 1 : stepTicks,
+      !crashPoints.isRecovering && points.some((point) => this.#isRare(point))
+        ? limits.failoverTicks >> 1
+        : stepTicks,
       this.#lastTick + stepTicks - until,
     );
-    const fields = { at, until, points: points.map(({ name }) => name), waitTicks, downTicks: DOWN_TICKS };
+    // Hosts that return alone can elect one of their own, and so spread a loss that the others would have repaired.
+    const mayLag = numbers.length > 1 && until + waitTicks + limits.failoverTicks < this.#lastTick;
+    const lagTicks =
+      mayLag && hashText(`${at}`, context.scenario.seed) % CRASHES_PER_LAG === 0 ? limits.failoverTicks : 0;
+    const fields = {
+      at,
+      until,
+      points: names,
+      waitTicks,
+      downTicks: DOWN_TICKS,
+      ...(lagTicks > 0 && { lagTicks }),
+    };
     const effect = {
       effect: form === 'kill' ? form : 'crash',
-      ...(form === 'all' && { unsynced: 'lost' as const }),
+      ...(form !== 'kill' && form !== 'drawn' && { unsynced: form }),
     } as const;
     const [act] =
-      numbers.length > 0
+      numbers.length > 0 && names.length > 0
         ? nemesis.log.add({ kind: 'crash-at', hosts: { kind: 'numbers', numbers }, ...fields, ...effect })
         : [];
     const wasPassed = new Set(crashPoints.passes.keys());
@@ -309,29 +317,34 @@ class CrashPointSearch implements Crashes {
     const hasStoppedAll = holders.every((host) => this.stopped.has(host));
     this.#countCrash(point, form, hasStoppedAll, wasPassed.has(point.name));
     nemesis.record(this.#round, numbers, context.tick + 1);
+    const others = lagTicks > 0 ? numbers.filter((host) => !this.stopped.has(host)) : [];
     this.stopped.clear();
+    crashPoints.stopping &&= [];
+    if (others.length > 0)
+      yield* context.wait(nemesis.record(this.#round, others, context.tick + lagTicks).until);
     return true;
   }
 
   #countCrash(point: CrashPoint, form: CrashForm, hasStoppedAll: boolean, wasPassed: boolean): void {
     const { nemesis, crashPoints } = this.#stage;
-    const key = form + point.name;
-    if (point.tried.includes(form) && this.#repeats.get(key) !== 'due')
-      for (const other of crashPoints.points.values())
-        if (crashPoints.listTriggers(other).includes(point))
-          this.#triggerCounts.set(other.name, (this.#triggerCounts.get(other.name) ?? 0) + 1);
     point.hasStoppedAll ||= hasStoppedAll;
     // A host may have been starting alone, or may have passed the point just before it was awaited.
     const mayStopAll = point.isOfRecovery
       ? nemesis.outages.at(-1)?.hosts.length !== this.#victims.length
-      : this.stopped.size > 1 && this.#testRarity()(point);
+      : this.stopped.size > 1 && this.#isRare(point);
     const isWeak = (!wasPassed && !point.isOfRecovery) || (!point.hasStoppedAll && mayStopAll);
-    this.#repeats.set(key, isWeak && !point.tried.includes(form) ? 'due' : 'done');
+    if (this.#weak.delete(point)) point.tried = [];
+    else if (isWeak && point.tried.length === 0) this.#weak.add(point);
     // The pass that has just been interrupted has left nothing to destroy.
     if (!wasPassed) crashPoints.passes.delete(point.name);
-    point.tried = [...new Set([...point.tried, form])];
-    crashPoints.lastHit = point.name;
+    const distinct = [...this.stopped].flatMap((host) => crashPoints.distinctForms.get(host) ?? []);
+    if (!point.tried.includes(form)) point.crashCount += 1;
+    point.tried = [...new Set([...point.tried, ...listCoveredForms(form, distinct)])];
+    crashPoints.lastHit = { name: point.name, form };
     this.crashCount += 1;
-    this.#recoveryCrashCount = point.isOfRecovery ? this.#recoveryCrashCount + 1 : 0;
+  }
+
+  #isRare(point: CrashPoint): boolean {
+    return testRarity([...this.#stage.crashPoints.points.values()])(point);
   }
 }

@@ -11,31 +11,29 @@ import { awaitWrite } from './outages.ts';
 const BATCH_SIZE = 4;
 const OLD_READS = 16;
 
-export interface Crashes {
-  /** The hosts that wait at a point for the others. */
-  readonly stopped: ReadonlySet<number>;
-  readonly crashCount: number;
-}
-
-/** Each key is changed once at most, so that no later write hides a loss. */
-export function* keepWriting({ context, client }: Stage, crashes: Crashes): Ticks {
-  let [oldKeys, isServed]: [Key[], boolean] = [[], true];
+/**
+ * Three writes of four go to hot keys, since many stores compact only when most of their records are dead. Each crash
+ * retires the keys so far, so that no later write hides a loss.
+ */
+export function* keepWriting({ context, client, nemesis }: Stage, stopped: ReadonlySet<number>): Ticks {
+  let [hotKeys, oldKeys]: [readonly Key[], Key[]] = [[], []];
+  let [isServed, outageCount] = [true, 0];
   for (let turn = 0; ; turn += 1) {
-    const { stopped, crashCount } = crashes;
+    if (stopped.size > 0 || outageCount < nemesis.outages.length) [hotKeys, oldKeys] = [[], []];
+    outageCount = nemesis.outages.length;
     const running = context.limits.targets.filter((target) => !stopped.has(target));
     const host = (isServed && context.soleWriter) || (rotate(running, turn)[0] ?? 0);
     const [since, ackCount] = [context.writeCount, context.writtenKeys.length];
-    const changed = client.mayOverwrite ? oldKeys.splice(0, oldKeys.length - BATCH_SIZE) : [];
-    for (const key of changed) client.change(key, host);
     if (isServed && turn % 8 === 0) oldKeys.push(...client.writeChangeable());
-    const newCount = isServed || stopped.size > 0 ? Math.max(1, BATCH_SIZE - changed.length) : 1;
-    oldKeys.push(...client.writeMany(host, newCount));
+    if (turn % 8 === 2) for (const key of oldKeys.splice(0)) client.change(key, host);
+    if (isServed) for (const key of hotKeys) client.write(host, key);
+    const newKeys = client.writeMany(host, isServed || stopped.size > 0 ? BATCH_SIZE - hotKeys.length : 1);
+    if (client.mayOverwrite && hotKeys.length === 0) hotKeys = newKeys.slice(1);
     yield;
     const last = Math.max(since, context.writeCount - 1);
     yield* context.wait(context.tick + context.stepTicks, () => context.hasWritten(last));
     // A slow store acknowledges an earlier batch meanwhile.
     isServed = context.writtenKeys.length > ackCount;
-    if (stopped.size > 0 || crashCount !== crashes.crashCount) oldKeys = [];
   }
 }
 

@@ -7,6 +7,7 @@ import { must } from '../../../base/lib/assert.ts';
 import type { Baseline } from '../../scenario/baseline.ts';
 import { expandEntries } from '../../scenario/expand/acts.ts';
 import { CONVERGE_TICKS } from '../../scenario/expand/schedule.ts';
+import { planServices } from '../../scenario/expand/services.ts';
 import { planWorkload } from '../../scenario/expand/workload.ts';
 import type { FaultEntry } from '../../scenario/faults/entry-types.ts';
 import type { ScenarioFile } from '../../scenario/file/scenario-fields.ts';
@@ -67,8 +68,19 @@ export function withRounds(file: ScenarioFile, choice?: RoundChoice): ScenarioFi
     },
     fieldsInFile: [...file.fieldsInFile, 'swarm.faults', 'swarm.majority'],
     faults: file.faults.filter(isSetUp),
-    expandRounds: (...values) => expandRounds(...values, plan),
+    expandRounds: (...values) =>
+      expandRounds(...values, plan && { ...plan, hasShutdowns: hasShutdowns(file) }),
   };
+}
+
+function hasShutdowns(file: ScenarioFile): boolean {
+  const { swarm, faults, fieldsInFile } = file;
+  const actions = planServices(file).flatMap(({ process }) => Object.entries(process?.actions ?? {}));
+  return (
+    actions.some(([name, action]) => action.stopped && swarm?.actions?.includes(name) !== false) ||
+    faults.some((entry) => entry.entryKind === 'signal' && entry.name === 'SIGTERM') ||
+    (fieldsInFile.includes('swarm.faults') && swarm?.faults.includes('term') === true)
+  );
 }
 
 function expandRounds(file: ScenarioFile, seed: number, baseline: Baseline, row?: RowRun): ScenarioFile {

@@ -37,7 +37,7 @@ export function findRefusal(file: ScenarioFile, entry: FaultEntry): Refusal | un
   }
   if (
     (entryKind === 'kill' || entryKind === 'crash') &&
-    (entry.point ?? entry.wait ?? entry.for) !== undefined
+    (entry.point ?? entry.wait ?? entry.for ?? entry.lag) !== undefined
   )
     return findPointRefusal(file, entry);
   switch (entry.entryKind) {
@@ -118,7 +118,7 @@ function findPointRefusal(
   entry: Extract<FaultEntry, { entryKind: 'kill' | 'crash' }>,
 ): Refusal | undefined {
   if (entry.point === undefined)
-    return { problem: 'wait and for apply only with point', allowed: 'until, the tick of the restart' };
+    return { problem: 'wait, for and lag apply only with point', allowed: 'until, the tick of the restart' };
   if (entry.entryKind === 'crash' && (entry.forever || (entry.disk ?? 'kept') !== 'kept'))
     return {
       problem: 'after a crash at a point the hosts restart with their disks',

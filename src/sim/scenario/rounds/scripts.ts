@@ -1,5 +1,6 @@
 /** The faults of rounds, as plain data. `sim/nemesis` has the scripts that they name. */
 
+import type { DiskState } from '../faults/hosts/host-controls.ts';
 import type { SwarmKind } from '../swarm/kinds.ts';
 
 export interface Scripts {
@@ -18,6 +19,8 @@ export interface RowRun {
   /** Leaves out the crash points. */
   readonly isShort?: boolean;
   readonly crashPoints?: readonly CrashPoint[] | undefined;
+  /** Whether the scenario ever asks a server to shut down. */
+  readonly hasShutdowns?: boolean;
 }
 
 export interface Fault {
@@ -67,8 +70,8 @@ export interface Round extends Step {
   readonly until: number;
 }
 
-/** A kill, or a power failure that loses all or some of the unsynced data. */
-export type CrashForm = 'kill' | 'all' | 'some';
+/** A kill, or a power failure that leaves this state of the disk, or one that the seed draws. */
+export type CrashForm = 'kill' | DiskState | 'drawn';
 
 export interface CrashPoint {
   readonly name: string;
@@ -76,9 +79,14 @@ export interface CrashPoint {
   passes: number;
   /** Whether only hosts that were recovering from a fault have passed it. */
   isOfRecovery: boolean;
-  /** The point of the crash whose recovery has first passed it. */
-  readonly trigger?: string | undefined;
+  /** Whether a shutdown has shown it, and no host has passed it under load. */
+  isOfShutdown: boolean;
+  /** The crash whose recovery has first passed it. */
+  readonly trigger?: { readonly name: string; readonly form: CrashForm } | undefined;
+  /** This includes the forms that were skipped, because they would leave the same disk as another. */
   tried: readonly CrashForm[];
+  /** How many crashes those forms took. */
+  crashCount: number;
   /** Whether all hosts that pass it have once been stopped there together. */
   hasStoppedAll: boolean;
 }

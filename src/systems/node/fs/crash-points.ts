@@ -1,6 +1,6 @@
 /** Halts a simulated Node at a crash point. Its code is unwound by an error, and the kernel ignores what it still does. */
 import type { FileStep, ProcessPoints } from '../../../sim/kernel/crash-points.ts';
-import type { Write } from '../../../sim/kernel/disk/change.ts';
+import { BLOCK_BYTES, isAppend, type Write } from '../../../sim/kernel/disk/change.ts';
 import { isLogMessage } from '../../../sim/trace/disk-event.ts';
 import { WORKING_DIRECTORY } from './initial-files.ts';
 
@@ -25,8 +25,8 @@ export class NodeCrashPoints {
     throw new Error('the process has halted');
   }
 
-  pass(call: FileStep['call'], path: string, target?: string): void {
-    if (this.#points?.pass({ call, path, target, folder: WORKING_DIRECTORY, readStack: this.#readStack }))
+  pass(call: FileStep['call'], path: string, more?: Pick<FileStep, 'target' | 'part'>): void {
+    if (this.#points?.pass({ call, path, ...more, folder: WORKING_DIRECTORY, readStack: this.#readStack }))
       this.checkRunning();
   }
 }
@@ -37,4 +37,9 @@ export function isMessage(
   path: string,
 ): boolean {
   return offset === oldSize && isLogMessage(path, bytes.toString('latin1', 0, 63));
+}
+
+export function findPart(write: Write): FileStep['part'] {
+  if (write.offset < Math.min(BLOCK_BYTES, write.oldSize ?? 0)) return 'head';
+  return isAppend(write) ? 'end' : 'middle';
 }

@@ -7,7 +7,7 @@ import type { Kernel } from '../../../sim/kernel/kernel.ts';
 import { listLines } from '../../native/origins/choose-frames.ts';
 import { EPOCH_MS } from '../../sandbox/globals/define-date.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
-import { isMessage, NodeCrashPoints } from './crash-points.ts';
+import { findPart, isMessage, NodeCrashPoints } from './crash-points.ts';
 import type { Edit, FileChange, Place } from './file-change.ts';
 import { readChanges, toLogEntry, withoutTruncatedWrites } from './file-change.ts';
 import { FileSystemError } from './file-error.ts';
@@ -214,10 +214,10 @@ export class HostFiles {
     this.cache.add(change);
     if (change.kind === 'write') {
       const path = this.#getPath(inode);
-      this.#points.pass(isMessage(change, path) ? 'print' : 'write', path);
+      this.#points.pass(isMessage(change, path) ? 'print' : 'write', path, { part: findPart(change) });
     } else if ('name' in change) {
       const path = posix.join(this.#getPath(change.folder), change.name);
-      this.#points.pass(change.kind, path, change.kind === 'rename' ? this.#getPath(inode) : undefined);
+      this.#points.pass(change.kind, path, change.kind === 'rename' ? { target: this.#getPath(inode) } : {});
     }
     return true;
   }

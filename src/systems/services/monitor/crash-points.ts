@@ -19,7 +19,7 @@ interface PendingCrash {
   readonly act: CrashAtAct;
   readonly hosts: readonly number[];
   readonly halted: Set<number>;
-  phase: 'armed' | 'halting' | 'down';
+  phase: 'armed' | 'halting' | 'down' | 'returning';
   /** When the phase ends. */
   dueTick: number;
   points: readonly string[];
@@ -72,10 +72,12 @@ export class CrashPoints {
         if (!(crash || observer?.onCrashPoint) || (startup && startup.readyTick === undefined)) return false;
         const point = this.#names.format(step, previous);
         observer?.onCrashPoint?.(host, point, call === 'sync' ? 'sync' : 'change');
-        if (crash) this.#unreached.get(crash.act)?.add(point);
-        if (!crash?.points.includes(point)) return false;
+        if (!crash) return false;
+        this.#unreached.get(crash.act)?.add(point);
+        const name = crash.points.includes(point) ? point : this.#names.format(step, previous, 'general');
+        if (!crash.points.includes(name)) return false;
         if (observer?.breakpoint?.host === host) observer.breakpoint.onHalt?.(kernel.now, step.readStack?.());
-        halt = () => this.#halt(crash, host, process, step, point);
+        halt = () => this.#halt(crash, host, process, step, name);
         return true;
       },
       haltIfDue: () => {
@@ -97,10 +99,15 @@ export class CrashPoints {
     for (const crash of this.#pending) {
       if (crash.phase === 'halting' && crash.dueTick <= now) this.#bringDown(crash);
       if (crash.dueTick > now) continue;
-      this.#pending.delete(crash);
-      if (crash.phase === 'armed') continue;
+      const { act, phase, halted, hosts } = crash;
+      const { lagTicks = 0 } = act;
+      const isStaggered = phase === 'down' && lagTicks > 0 && halted.size < hosts.length;
+      if (isStaggered) [crash.phase, crash.dueTick] = ['returning', now + lagTicks];
+      else this.#pending.delete(crash);
+      if (phase === 'armed') continue;
+      const due = hosts.filter((host) => (halted.has(host) ? phase === 'down' : !isStaggered));
       // Another act may have restarted a host already.
-      for (const host of crash.hosts.map((number) => world.host(number)))
+      for (const host of due.map((number) => world.host(number)))
         if (host.state === 'crashed' || !host.node?.isUp) controls.restart(host, { kind: 'kept' });
     }
   }
@@ -147,7 +154,7 @@ export class CrashPoints {
     crash.phase = 'halting';
     crash.points = [point];
     this.#unreached.delete(act);
-    this.lastEndTick = Math.max(this.lastEndTick, crash.dueTick + act.downTicks);
+    this.lastEndTick = Math.max(this.lastEndTick, crash.dueTick + act.downTicks + (act.lagTicks ?? 0));
     process.isHalted = true;
     recorder.recordRare({
       kind: 'crash-point-reached',

@@ -21,15 +21,18 @@ export class PointNames {
     this.#replicaNames = replicaNames;
   }
 
-  /** Messages come between any two changes, so they neither have a previous change nor count as one. */
-  format(step: FileStep, previous: FileStep | undefined): string {
-    const call = this.#formatCall(step);
-    return step.call === 'print' ? call : `${call} after ${previous ? this.#formatCall(previous) : 'start'}`;
-  }
-
-  #formatCall({ call, path, target, folder }: FileStep): string {
-    const verb = call === 'print' ? 'write' : call === 'empty' ? 'truncate' : call;
-    return `${verb} ${this.formatPath(path, folder)}${target ? ` to ${this.formatPath(target, folder)}` : ''}`;
+  /**
+   * Messages come between any two changes, so they neither have a previous change nor count as one. Only the point of a
+   * write has the parts of files in its name. Its `general` name lacks them, and so stands for a write to any part.
+   */
+  format(step: FileStep, previous: FileStep | undefined, detail: 'exact' | 'general' = 'exact'): string {
+    const formatCall = ({ call, path, target, folder, part }: FileStep): string => {
+      const verb = call === 'print' ? 'write' : call === 'empty' ? 'truncate' : call;
+      const place = part && step.call === 'write' && detail === 'exact' ? `${part} of ` : '';
+      return `${verb} ${place}${this.formatPath(path, folder)}${target ? ` to ${this.formatPath(target, folder)}` : ''}`;
+    };
+    const call = formatCall(step);
+    return step.call === 'print' ? call : `${call} after ${previous ? formatCall(previous) : 'start'}`;
   }
 
   formatPath(absolute: string, folder: string): string {

@@ -1,7 +1,11 @@
 import test from 'ava';
 import { Dice } from '../../../../src/base/lib/random.ts';
 import type { Change } from '../../../../src/sim/kernel/disk/change.ts';
-import { chooseSurvivors } from '../../../../src/sim/kernel/disk/survivors.ts';
+import {
+  chooseSurvivors,
+  listDistinctForms,
+  listSurvivors,
+} from '../../../../src/sim/kernel/disk/survivors.ts';
 import { RandomStreams } from '../../../../src/sim/world/random-streams.ts';
 
 /** Returns the distinct outcomes of many power failures, sorted. A write is shown as its surviving ranges. */
@@ -118,4 +122,22 @@ test('none, all and a part of many names survive equally often', (t) => {
     ),
     [1, 1, 1, 0],
   );
+});
+
+test('each named state is one that the seed can draw, and keeps the order within a block', (t) => {
+  const changes: Change[] = [{ kind: 'create', inode: 1, folder: 0 }, write(4000, 200), write(4200, 10)];
+  const states = ['lost', 'metadata', 'newest'].map((state) =>
+    listSurvivors(changes, state, changes[2])
+      .map(({ change, ranges }) => ranges?.map(({ offset, length }) => `${offset}+${length}`) ?? change.kind)
+      .join(' '),
+  );
+  t.deepEqual(states, ['', 'create', 'create 4096+104 4200+10']);
+  for (const state of states) t.true(listOutcomes(changes).includes(state));
+});
+
+test('the draw is skipped only if the named states are all of its outcomes', (t) => {
+  const resize: Change = { kind: 'resize', inode: 1, size: 0 };
+  for (const changes of [[], [resize], [write(0, 5)]])
+    t.is(listDistinctForms(changes, new Set()).length, listOutcomes(changes).length);
+  t.deepEqual(listDistinctForms([write(4000, 200)], new Set()), ['lost', 'newest', 'drawn']);
 });

@@ -48,7 +48,7 @@ func main() {
 
 const SIZES = {
   'create new after start': '0 -1',
-  'write new after create new': '3 -1',
+  'write end of new after create new': '3 -1',
   'sync new after write new': '3 -1',
   'rename new to data after write new': '-1 3',
   'truncate data after rename new to data': '-1 0',

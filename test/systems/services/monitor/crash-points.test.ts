@@ -98,7 +98,7 @@ test('an improvised act with many points runs like a planned one with the point 
 test('a saved scenario keeps its crash points', (t) => {
   const scenario = load(
     t,
-    `${KILL}, { at: 20, crash: db1, point: [write * after start, sync . after write *], unsynced: lost, until: 90, wait: 0, for: 7 }`,
+    `${KILL}, { at: 20, crash: db1, point: [write * after start, sync . after write *], unsynced: lost, until: 90, wait: 0, for: 7, lag: 9 }`,
   );
   t.deepEqual(loadCluster(t, formatScenario(scenario)).build(1).acts, scenario.acts);
 });
@@ -140,7 +140,34 @@ test('the messages in a text log add only one name', async (t) => {
     for (const part of 'ab') { fs.writeSync(file, new Date().toISOString()); fs.appendFileSync('data', part) }`;
   t.deepEqual((await play(load(t, '', save))).points.slice(1), [
     'write server.log',
-    'write data after create server.log',
-    'write data after write data',
+    'write end of data after create server.log',
+    'write end of data after write end of data',
   ]);
+});
+
+test('a name tells the parts of a file apart, and one without a part stops at any', async (t) => {
+  const save = `const file = fs.openSync('data', 'r+'); for (const at of [9000, 5000, 0]) fs.writeSync(file, 'x', at)`;
+  t.deepEqual((await play(load(t, '', save))).points.slice(1), [
+    'write middle of data after write end of data',
+    'write head of data after write middle of data',
+  ]);
+  const point = 'write data after write data';
+  t.is((await play(load(t, `{ at: 10, kill: db1, point: ${point} }`, save))).log[0], `1 ${point}`);
+});
+
+test('a power failure leaves the state that its act names', async (t) => {
+  for (const [state, text] of Object.entries({ lost: 'old', metadata: '', newest: 'new' })) {
+    const crash = `{ at: 10, crash: db1, unsynced: ${state}, point: write data after truncate data }`;
+    t.is((await play(load(t, crash))).log.at(-1), `1 has "${text}"`);
+  }
+});
+
+test('with a lag, the hosts that have stopped at the point return first', async (t) => {
+  const { ticks } = await play(
+    load(t, `{ at: 10, kill: all, point: ${EMPTIED}, wait: 70, for: 30, lag: 50 }`, SAVE, 3),
+  );
+  t.deepEqual(
+    ticks.slice(-3).map((tick) => tick - Number(ticks[0])),
+    [100, 100, 150],
+  );
 });

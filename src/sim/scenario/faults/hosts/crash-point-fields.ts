@@ -19,5 +19,9 @@ export function defineCrashPointFields({ choice, durationOrZero, listOf, matchin
       `with \`point\`: longest wait for the other hosts to reach it; ${DEFAULTS.wait} by default`,
     ),
     for: optional(durationOrZero, `with \`point\`: time until the hosts restart; ${DEFAULTS.for} by default`),
+    lag: optional(
+      durationOrZero,
+      'with `point`: extra time until the hosts that did not reach it restart; 0 by default',
+    ),
   };
 }

@@ -30,17 +30,19 @@ export function createCrashAt(
     until,
     waitTicks,
     downTicks,
+    ...(entry.lag ? { lagTicks: entry.lag } : {}),
   };
 }
 
 export function toCrashPointFields(act: CrashAtAct, hosts: unknown): Readonly<Record<string, unknown>> {
-  const { effect, points, unsynced, until, waitTicks, downTicks } = act;
+  const { effect, points, unsynced, until, waitTicks, downTicks, lagTicks } = act;
   return {
     [effect]: hosts,
     point: points.length === 1 ? points[0] : points,
     ...(unsynced && { unsynced }),
     ...(waitTicks !== DEFAULTS.wait && { wait: waitTicks }),
     ...(downTicks !== DEFAULTS.for && { for: downTicks }),
+    ...(lagTicks ? { lag: lagTicks } : {}),
     ...(until < DEFAULTS.until && { until }),
   };
 }
@@ -48,9 +50,8 @@ export function toCrashPointFields(act: CrashAtAct, hosts: unknown): Readonly<Re
 /** Returns the tick up to which a plan must leave room for an act. */
 export function getLastTick(act: Act): number {
   if (act.kind !== 'crash-at') return act.at;
-  return (
-    (act.until < DEFAULTS.until ? act.until : act.at + USUAL_WINDOW_TICKS) + act.waitTicks + act.downTicks
-  );
+  const until = act.until < DEFAULTS.until ? act.until : act.at + USUAL_WINDOW_TICKS;
+  return until + act.waitTicks + act.downTicks + (act.lagTicks ?? 0);
 }
 
 /** Returns the act at another tick. A crash waits for its point as long as before. */

@@ -1,11 +1,12 @@
 import { withRandomVictim } from '../../swarm/fault-generator.ts';
 import { defineCrashPointFields } from './crash-point-fields.ts';
+import { DISK_STATES, type DiskState } from './host-controls.ts';
 import { defineHostFault } from './host-fault.ts';
 import { defineDiskField, restartWith } from './restart.ts';
 
 export interface Crash {
   readonly kind: 'crash';
-  readonly unsynced?: 'lost';
+  readonly unsynced?: DiskState;
   readonly isForever?: true;
 }
 
@@ -20,8 +21,8 @@ export const crash = defineHostFault({
     crash: kit.required(kit.anyHosts, 'affected hosts'),
     disk: defineDiskField(kit),
     unsynced: kit.optional(
-      kit.oneOf(['lost']),
-      'for services: nothing that was not synced survives; by default the seed decides',
+      kit.oneOf(DISK_STATES),
+      'for services: of the unsynced changes, none survive, the metadata, or also the newest write; by default the seed decides',
     ),
     forever: kit.optional(
       kit.trueFlag,

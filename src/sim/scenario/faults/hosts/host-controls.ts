@@ -6,7 +6,7 @@ import type { Ratio } from '../../../../base/lib/ratio.ts';
  */
 export interface HostControls<Host, Result> {
   /** Simulates a power failure: everything that is not durable is lost. */
-  crash(host: Host, unsynced?: 'lost', isForever?: true): Result;
+  crash(host: Host, unsynced?: DiskState, isForever?: true): Result;
   /** Restarts the host. If it is up it crashes first, except that a service with its disk kept only gets a new process. */
   restart(host: Host, disk: DiskAtRestart): Result;
   pause(host: Host): Result;
@@ -88,3 +88,7 @@ export type DiskFault =
   | { readonly kind: 'spikes' }
   /** Bit rot: this fraction of the durable entries is corrupt at the next boot. */
   | { readonly kind: 'rot'; readonly ratio: Ratio };
+
+/** What a power failure keeps of the unsynced changes: nothing, the metadata, or also the blocks of the newest write. */
+export const DISK_STATES = ['lost', 'metadata', 'newest'] as const;
+export type DiskState = (typeof DISK_STATES)[number];

@@ -1,0 +1,108 @@
+/**
+ * Decides where and how the hosts crash next. Of several awaited points the most frequent one comes first, so a point
+ * is awaited only when all that are more urgent have been tried, or are overdue.
+ */
+
+import { hashText } from '../../base/lib/hash.ts';
+import type { CrashForm, CrashPoint } from '../scenario/rounds/scripts.ts';
+import { getCall, isDangerous, listOpenForms } from './tried-points.ts';
+
+/** A point is overdue after so many misses. It is still awaited, but no longer keeps others waiting. */
+const MAX_MISSES = 3;
+/** A point is rare if another has been passed more than so many times as often. */
+const RARITY = 4;
+const RANKS = { dangerousCall: 0, dangerous: 1, call: 2, variant: 3, state: 4 };
+
+export interface Candidate extends Readonly<CrashPoint> {
+  /**
+   * What leads to it. `later` is the load, once the point has been passed: the first snapshot has no predecessor to
+   * destroy. `chance` is for a point that may come only once, or only with what some crash has left behind.
+   */
+  readonly way: 'load' | 'later' | 'chance' | 'crash' | 'shutdown';
+  /** How often this run has tried that way in vain. */
+  readonly misses: number;
+}
+
+export interface NextCrash {
+  readonly form: CrashForm;
+  /** The hosts stop at the first of these that they reach. */
+  readonly names: readonly string[];
+  /** The points that this attempt is made for. */
+  readonly aims: readonly Candidate[];
+}
+
+export function testRarity(points: readonly CrashPoint[]): (point: CrashPoint) => boolean {
+  const most = Math.max(...points.map(({ passes }) => passes));
+  return ({ passes }) => RARITY * passes < most;
+}
+
+export function chooseNextCrash(
+  points: readonly Candidate[],
+  {
+    kind,
+    seed,
+    isRecovering,
+  }: { readonly kind: string; readonly seed: number; readonly isRecovering: boolean },
+): NextCrash | undefined {
+  const [rank, isRare] = [createRanking(points), testRarity(points)];
+  const getDelay = ({ misses }: Candidate): number => Math.floor(misses / MAX_MISSES);
+  const open = points
+    .filter((point) => listOpenForms(point, kind).length > 0)
+    .sort(
+      (a, b) =>
+        getDelay(a) - getDelay(b) ||
+        rank(a) - rank(b) ||
+        // Other crashes often lead to a point of the recovery at no cost.
+        Number(a.way === 'crash') - Number(b.way === 'crash') ||
+        Number(a.way === 'later') - Number(b.way === 'later') ||
+        Number(isRare(b)) - Number(isRare(a)) ||
+        hashText(a.name, seed) - hashText(b.name, seed),
+    );
+  // Waiting is cheap, but a restart is not repeated for an overdue point.
+  const first = open.find(
+    (point) =>
+      point.way === 'load' ||
+      point.way === 'chance' ||
+      (getDelay(point) === 0 && (point.way !== 'later' || isDangerous(point))),
+  );
+  const due = open.filter((point) => !first || getDelay(first) > 0 || rank(point) <= rank(first));
+  const lead = isRecovering ? due.find(({ way }) => way === 'crash' || way === 'chance') : first;
+  const [form] = lead ? listOpenForms(lead, kind) : [];
+  if (!lead || !form) return undefined;
+  const list = (...ways: readonly Candidate['way'][]): readonly Candidate[] =>
+    due.filter((point) => ways.includes(point.way) && !point.tried.includes(form));
+  if (isRecovering) return { form, names: listNames(list('crash', 'chance')), aims: [] };
+  if (lead.way === 'shutdown') return { form, names: listNames(list('shutdown')), aims: list('shutdown') };
+  if (lead.way !== 'crash')
+    return { form, names: listNames(list('load', 'crash', 'chance')), aims: list('load', 'later', 'chance') };
+  // Any crash leads to a plain start, and one at the most frequent point comes soonest. Other points need a certain damage.
+  const trigger = findTrigger(lead, points);
+  const aims = due.filter(
+    (point) => point.way === 'crash' && findTrigger(point, points)?.name === trigger?.name,
+  );
+  return trigger
+    ? { form: trigger.form, names: [trigger.name], aims }
+    : { form, names: listNames(points.filter((point) => !isRare(point))), aims };
+}
+
+function listNames(points: readonly Candidate[]): readonly string[] {
+  return points.map(({ name }) => name);
+}
+
+/** A variant is a call that has been tried after another change. A lower rank is more urgent. */
+function createRanking(points: readonly Candidate[]): (point: Candidate) => number {
+  const triedCalls = new Set(points.filter(({ tried }) => tried.length > 0).map(getCall));
+  return (point) => {
+    const isNew = !triedCalls.has(getCall(point));
+    if (point.tried.length > 0) return isDangerous(point) ? RANKS.variant : RANKS.state;
+    if (!isDangerous(point)) return isNew ? RANKS.call : RANKS.variant;
+    if (point.way === 'later') return RANKS.call;
+    return isNew ? RANKS.dangerousCall : RANKS.dangerous;
+  };
+}
+
+/** Returns the crash under load that has first led to a point. */
+function findTrigger({ trigger }: CrashPoint, points: readonly CrashPoint[]): CrashPoint['trigger'] {
+  const earlier = points.find(({ name }) => name === trigger?.name);
+  return earlier?.isOfRecovery ? findTrigger(earlier, points) : trigger;
+}

@@ -1,0 +1,77 @@
+/** What has been tried at each crash point, and what is left for the next run of a row. */
+
+import { DISK_STATES } from '../scenario/faults/hosts/host-controls.ts';
+import type { CrashForm, CrashPoint } from '../scenario/rounds/scripts.ts';
+
+/** A row's budget: so many kills at points, or twice as many power failures. */
+const MAX_KILLS = 40;
+
+/** The name of a point begins with its call and file. */
+export function getCall({ name }: CrashPoint): string {
+  return name.split(' after ')[0] ?? name;
+}
+
+export function isPlainWrite({ name }: CrashPoint): boolean {
+  return /^(?:write|sync) /.test(name);
+}
+
+/** Whether its call can destroy old data. */
+export function isDangerous({ name }: CrashPoint): boolean {
+  return /^(?:rename|unlink|truncate) /.test(name);
+}
+
+/** The first form lets the call overtake all that is unsynced. Before a sync, it loses what that sync would store. */
+export function listOpenForms({ name, tried }: CrashPoint, kind: string): readonly CrashForm[] {
+  const first = name.startsWith('write ') ? 'newest' : name.startsWith('sync ') ? 'lost' : 'metadata';
+  const forms = new Set<CrashForm>(kind === 'kill' ? [kind] : [first, 'drawn', ...DISK_STATES]);
+  return [...forms].filter((form) => !tried.includes(form));
+}
+
+export function isTried(point: CrashPoint): boolean {
+  return point.tried.includes('kill') || listOpenForms(point, 'crash').length === 0;
+}
+
+/** Returns the forms that need no crash after one in this form. A state that is not `distinct` equals the one before it. */
+export function listCoveredForms(form: CrashForm, distinct: readonly CrashForm[]): readonly CrashForm[] {
+  if (form === 'kill' || distinct.length === 0) return [form];
+  const all = [...DISK_STATES, 'drawn'] as const;
+  const isDrawn = form === 'drawn' && distinct.some((one) => one !== 'lost');
+  const played = isDrawn
+    ? form
+    : all.slice(0, all.indexOf(form) + 1).findLast((one) => distinct.includes(one));
+  return all.filter((one) => one === played || !distinct.includes(one));
+}
+
+/** Joins what several runs have seen. */
+export function mergeCrashPoints(points: readonly CrashPoint[]): readonly CrashPoint[] {
+  const merged = new Map<string, CrashPoint>();
+  for (const point of points) {
+    const known = merged.get(point.name) ?? point;
+    merged.set(point.name, {
+      ...known,
+      passes: Math.max(known.passes, point.passes),
+      isOfRecovery: known.isOfRecovery && point.isOfRecovery,
+      isOfShutdown: known.isOfShutdown && point.isOfShutdown,
+      crashCount: Math.max(known.crashCount, point.crashCount),
+      tried: [...new Set([...known.tried, ...point.tried])],
+      hasStoppedAll: known.hasStoppedAll || point.hasStoppedAll,
+    });
+  }
+  return [...merged.values()];
+}
+
+/** Returns the points of one row for another, whose faults may lead to other recoveries, and which counts its own tries. */
+export function shareCrashPoints(points: readonly CrashPoint[]): readonly CrashPoint[] {
+  return points
+    .filter(({ isOfRecovery }) => !isOfRecovery)
+    .map((point) => ({ ...point, trigger: undefined, tried: [], crashCount: 0, hasStoppedAll: false }));
+}
+
+/** A dangerous point without any crash is worth more than the budget. */
+export function isBudgetSpent(points: readonly CrashPoint[]): boolean {
+  const cost = points.reduce(
+    (sum, { tried, crashCount }) => sum + (tried.includes('kill') ? 1 : crashCount / 2),
+    0,
+  );
+  return cost >= MAX_KILLS && !points.some((point) => isDangerous(point) && point.tried.length === 0);
+}

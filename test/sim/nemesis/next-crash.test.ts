@@ -1,0 +1,54 @@
+import test from 'ava';
+import { chooseNextCrash } from '../../../src/sim/nemesis/next-crash.ts';
+import { isBudgetSpent, listCoveredForms } from '../../../src/sim/nemesis/tried-points.ts';
+
+const point = (name, more = {}) => ({
+  name,
+  passes: 9,
+  tried: [],
+  crashCount: 0,
+  way: 'load',
+  misses: 0,
+  ...more,
+});
+const choose = (points, kind = 'kill') => chooseNextCrash(points, { kind, seed: 1, isRecovering: false });
+const [DONE, VARIANT] = [point('sync log after a', { tried: ['kill'] }), point('sync log after b')];
+
+test('a rename comes before a new call, and that before a second variant', (t) => {
+  const points = [point('rename a to b after c'), point('create a after c'), VARIANT];
+  for (const [index, { name }] of points.entries())
+    t.deepEqual(choose([DONE, ...points.slice(index)]).names, [name]);
+  t.is(choose([DONE]), undefined);
+});
+
+test('a rename keeps a second variant waiting until it is overdue', (t) => {
+  const listAwaited = (more) => choose([DONE, VARIANT, point('rename a', more)]).names;
+  t.deepEqual(listAwaited({ way: 'later' }), []);
+  t.deepEqual(listAwaited({ misses: 99 }), [VARIANT.name, 'rename a']);
+});
+
+test('the first power failure at a point lets its call overtake the unsynced data', (t) => {
+  t.deepEqual(
+    ['write a', 'rename a', 'sync a'].map((name) => choose([point(name)], 'crash').form),
+    ['newest', 'metadata', 'lost'],
+  );
+});
+
+test('a point of the recovery is reached by the crash that has first led to it', (t) => {
+  const repair = point('truncate log after start', {
+    way: 'crash',
+    trigger: { name: VARIANT.name, form: 'drawn' },
+  });
+  t.like(choose([VARIANT, repair], 'crash'), { names: [VARIANT.name], form: 'drawn' });
+});
+
+test('a crash covers the states that equal another, and no distinct one but its own', (t) => {
+  t.deepEqual(listCoveredForms('drawn', ['lost']), ['lost', 'metadata', 'newest', 'drawn']);
+  t.deepEqual(listCoveredForms('metadata', ['lost', 'newest', 'drawn']), ['lost', 'metadata']);
+  t.deepEqual(listCoveredForms('drawn', ['lost', 'newest']), ['metadata', 'drawn']);
+});
+
+test('the budget is not spent while an unlink has had no crash', (t) => {
+  const isSpent = (name) => isBudgetSpent([...new Array(40).fill(DONE), point(name)]);
+  t.deepEqual([isSpent('sync a'), isSpent('unlink a')], [true, false]);
+});
