@@ -3,6 +3,7 @@
 import { must } from '../../../base/lib/assert.ts';
 import { MAX_SEED } from '../../../base/lib/random.ts';
 import { runInOrder } from '../../../base/os/run-in-order.ts';
+import { shareCrashPoints } from '../../../sim/nemesis/tried-points.ts';
 import { planNearTrial } from '../explore/near.ts';
 import { type DueRun, hasSameCause } from './earlier-cause.ts';
 import type { Grader, GradingOptions, RowResult, RowTask } from './grader.ts';
@@ -38,6 +39,9 @@ export class RowRunner {
       signal,
       onResult: (run, result) => result && this.addResult(run, result),
     });
+    // Any sooner, what a row learns from the others would depend on the number of workers.
+    const shared = shareCrashPoints(this.#rows.flatMap(({ crashPoints }) => crashPoints));
+    for (const row of this.#rows) row.sharedPoints = shared;
   }
 
   #beginRun({ row, saved }: DueRun): Omit<RowTask, 'known'> {

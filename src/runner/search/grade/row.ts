@@ -2,7 +2,7 @@
 
 import { formatCount } from '../../../base/lib/words.ts';
 import { BUSY, NEW_LEADERS } from '../../../sim/nemesis/catalogue.ts';
-import { isTried, MAX_CRASH_POINTS, mergeCrashPoints } from '../../../sim/nemesis/crash-point-watch.ts';
+import { isBudgetSpent, isTried, mergeCrashPoints } from '../../../sim/nemesis/tried-points.ts';
 import { RECOVERY_CHECKERS, UNCHECKED } from '../../../sim/scenario/expectation.ts';
 import type { CrashPoint } from '../../../sim/scenario/rounds/scripts.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
@@ -66,6 +66,8 @@ export class Row {
   /** How many of its runs have been handed to a worker. */
   begunCount = 0;
   shortRun: 'due' | 'running' | 'over' = 'due';
+  /** The crash points that all rows had seen after the last pass, without their tries. */
+  sharedPoints: readonly CrashPoint[] = [];
   readonly #scenario: Scenario;
   /** What fails without any fault also fails with one, even if the runs of this row have missed it. */
   readonly #calm: Row | undefined;
@@ -91,7 +93,8 @@ export class Row {
   }
 
   get crashPoints(): readonly CrashPoint[] {
-    return mergeCrashPoints(this.runs.flatMap(({ crashPoints = [] }) => crashPoints));
+    const own = this.runs.flatMap(({ crashPoints = [] }) => crashPoints);
+    return own.length === 0 ? [] : mergeCrashPoints([...own, ...this.sharedPoints]);
   }
 
   /** The points with which the next run goes on, if some are left and the last run has made progress. */
@@ -102,9 +105,7 @@ export class Row {
     const { crashPoints } = this;
     const runs = this.runs.filter((run) => run.crashPoints);
     const isDue =
-      crashPoints.filter(isTried).length < Math.min(MAX_CRASH_POINTS, crashPoints.length) &&
-      runs.length < (this.situation.isPromised ? MAX_CRASH_RUNS : MAX_RUNS.other) &&
-      (runs.length === 1 || countTries(runs) > countTries(runs.slice(0, -1)));
+      !crashPoints.every(isTried) && (runs.length === 1 || countTries(runs) > countTries(runs.slice(0, -1)));
     const hasLoss = this.listKnown().some((failure) => failure.column !== 'reads' && !failure.isAccepted);
     return isDue && !hasLoss ? crashPoints : undefined;
   }
@@ -135,7 +136,10 @@ export class Row {
   get needsRun(): boolean {
     const { minRuns = 1, isPromised } = this.situation;
     if ((this.#calm ?? this).hasFailed || this.#isSettled) return this.runs.length === 0;
-    if (this.runs.length < minRuns || this.continuedPoints) return true;
+    const crashRunCount = this.runs.filter((run) => run.crashPoints).length;
+    const hasBudget =
+      crashRunCount < (isPromised ? MAX_CRASH_RUNS : MAX_RUNS.other) && !isBudgetSpent(this.crashPoints);
+    if (this.runs.length < minRuns || (hasBudget && this.continuedPoints)) return true;
     return (
       this.runs.length < MAX_RUNS[isPromised && !this.hasFailed ? 'promised' : 'other'] &&
       !this.#hasUndecidedRun &&

@@ -167,7 +167,11 @@ for (const [title, isSurvived, hasFailed, runs, options] of [
   });
 
 const points = (triedCount, length = 9) => ({
-  crashPoints: Array.from({ length }, (_, name) => ({ name, tried: name < triedCount ? ['kill'] : [] })),
+  crashPoints: Array.from({ length }, (_, index) => ({
+    name: `${index}`,
+    crashCount: 0,
+    tried: index < triedCount ? ['kill'] : [],
+  })),
 });
 
 for (const [title, expected, getRun, options] of [

@@ -84,10 +84,23 @@ test('a store that is stuck without faults gets none, unless that is expected or
 
 test('a row goes on with its crash points while it makes progress, and names those that are left', async (t) => {
   const point = (name, tried, hasStoppedAll = true) => ({ name, passes: 9, tried, hasStoppedAll });
-  const crashPoints = [point('a', ['all', 'some']), point('b', ['some', 'all'], false), point('c', ['all'])];
+  const all = ['lost', 'metadata', 'newest', 'drawn'];
+  const crashPoints = [point('a', all), point('b', all, false), point('c', ['lost'])];
   const { row, remarks } = await grade({ 'crash-all': { crashPoints, mappedFiles: ['data.mdb'] } });
   t.like(row['crash-all'], { runs: 2, crashPoints: { tried: ['a', 'b'], partial: ['b'], untried: ['c'] } });
   t.regex(remarks.join(), /at 2 of 3 crash points, 1 of them with only some hosts.*mapping of data.mdb/);
+});
+
+test('the rows share their crash points but not their tries, and name a rename that is left', async (t) => {
+  const run = (name, tried) => ({ crashPoints: [{ name, passes: 9, tried, crashCount: 1 }] });
+  const { row, remarks } = await grade({
+    'kill-all': run('write log', ['kill']),
+    'crash-all': run('rename a to b', ['lost']),
+  });
+  t.like(row['kill-all'], { runs: 2, crashPoints: { tried: ['write log'], untried: ['rename a to b'] } });
+  t.regex(remarks.join(), /not tried: `rename a to b`.*in the first start or in a shutdown/);
+  t.notRegex(remarks.join(), /no compaction/);
+  t.regex((await grade({ 'kill-all': run('write log', ['kill']) })).remarks.join(), /no compaction was seen/);
 });
 
 test('a row without a star ends at its first loss, and claims nothing that needs more runs', async (t) => {
