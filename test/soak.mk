@@ -25,6 +25,8 @@ soak-rounds: $(soaking)
 	@$(call soak-tests,120m,systems/servers/rounds)
 soak-corpus: $(soaking)
 	@$(call soak-tests,20m,corpus/scenarios)
+soak-crash-points: $(soaking)
+	@$(bin)/ava --verbose --timeout=60m dist/test/corpus/crash-points.soak.js
 soak-raft: $(soaking)
 	@$(call soak-tests,60m,corpus/raft/searches)
 soak-grade: $(soaking)

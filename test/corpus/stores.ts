@@ -43,6 +43,11 @@ export const BUGS = {
     'snapshot-in-place': 'acknowledged-writes',
     'snapshot-deleted-first': 'acknowledged-writes',
   },
+  garbage: { 'garbage-compacted-in-place': 'acknowledged-writes' },
+  pages: {
+    'table-not-synced': 'acknowledged-writes',
+    'header-before-table': 'acknowledged-writes',
+  },
   images: {
     'image-in-place': 'acknowledged-writes',
     'image-rewritten-at-start': 'acknowledged-writes',

@@ -7,6 +7,10 @@
 #include <string.h>
 #include <unistd.h>
 
+#ifndef WAITS_FOR_GARBAGE
+#define WAITS_FOR_GARBAGE 0
+#endif
+
 enum { WRITES_PER_SNAPSHOT = 20 };
 
 static struct entry { char key[64], value[63], end; } entries[200000];
@@ -28,7 +32,7 @@ static int load(int file) {
 }
 
 static void take_snapshot(const char *bug) {
-  const int in_place = !strcmp(bug, "snapshot-in-place");
+  const int in_place = !strcmp(bug, WAITS_FOR_GARBAGE ? "garbage-compacted-in-place" : "snapshot-in-place");
   const int file = open(in_place ? "snapshot" : "snapshot.new", O_WRONLY | O_CREAT | O_TRUNC, 0644);
   const long size = count * sizeof *entries;
   must(write(file, entries, size) == size);
@@ -43,7 +47,7 @@ static void take_snapshot(const char *bug) {
 
 int main(int argc, char **argv) {
   signal(SIGPIPE, SIG_IGN);
-  load(open("snapshot", O_RDONLY));
+  int saved = load(open("snapshot", O_RDONLY));
   folder = open(".", O_RDONLY), log_file = open("log", O_RDWR | O_CREAT | O_APPEND, 0644);
   int logged = load(log_file), server = socket(AF_INET, SOCK_STREAM, 0), on = 1;
   must(ftruncate(log_file, logged * sizeof *entries) == 0 && fsync(log_file) == 0 && fsync(folder) == 0);
@@ -57,10 +61,12 @@ int main(int argc, char **argv) {
     setsockopt(client, SOL_SOCKET, SO_RCVTIMEO, &(struct timeval){ 0, 200000 }, sizeof(struct timeval));
     if (read(client, line, sizeof line - 1) <= 0) continue;
     if (sscanf(line, "SET %63s %62s", entry.key, entry.value) == 2) {
-      must(write(log_file, &entry, sizeof entry) == sizeof entry && fsync(log_file) == 0);
-      apply(entry);
+      must(write(log_file, &entry, sizeof entry) == sizeof entry);
+      must(fsync(log_file) == 0);
       dprintf(client, "OK\n");
-      if (++logged >= WRITES_PER_SNAPSHOT) take_snapshot(argv[1]), logged = 0;
+      apply(entry);
+      if (++logged >= WRITES_PER_SNAPSHOT && (!WAITS_FOR_GARBAGE || saved + logged > 2 * count))
+        take_snapshot(argv[1]), logged = 0, saved = count;
     } else if (sscanf(line, "GET %63s", entry.key) == 1) dprintf(client, "%s\n", (found = find(entry.key)) ? found->value : "NOT_FOUND");
   }
 }
