@@ -1,6 +1,7 @@
 /** Lists the crash points that the hosts pass, and what has been tried at each. */
 
-import type { CrashForm, CrashPoint } from '../scenario/rounds/scripts.ts';
+import type { CrashPoint } from '../scenario/rounds/scripts.ts';
+import type { CrashForm } from '../trace/crash-form.ts';
 import type { Context } from './context.ts';
 import type { Nemesis } from './nemesis.ts';
 

@@ -4,7 +4,8 @@
  */
 
 import { hashText } from '../../base/lib/hash.ts';
-import type { CrashForm, CrashPoint } from '../scenario/rounds/scripts.ts';
+import type { CrashPoint } from '../scenario/rounds/scripts.ts';
+import type { CrashForm } from '../trace/crash-form.ts';
 import { getCall, isDangerous, listOpenForms } from './tried-points.ts';
 
 /** A point is overdue after so many misses. It is still awaited, but no longer keeps others waiting. */

@@ -1,7 +1,7 @@
 /** What has been tried at each crash point, and what is left for the next run of a row. */
 
-import { DISK_STATES } from '../scenario/faults/hosts/host-controls.ts';
-import type { CrashForm, CrashPoint } from '../scenario/rounds/scripts.ts';
+import type { CrashPoint } from '../scenario/rounds/scripts.ts';
+import { type CrashForm, DISK_STATES } from '../trace/crash-form.ts';
 
 /** A row's budget: so many kills at points, or twice as many power failures. */
 const MAX_KILLS = 40;

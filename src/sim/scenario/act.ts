@@ -1,8 +1,8 @@
 import type { Ratio } from '../../base/lib/ratio.ts';
 import type { Operation } from '../../base/model/operation.ts';
+import type { DiskState } from '../trace/crash-form.ts';
 import type { AimedFault } from './faults/aimed/aimed-fault.ts';
 import type { HostAction } from './faults/host-faults.ts';
-import type { DiskState } from './faults/hosts/host-controls.ts';
 import type { LinkFault } from './faults/link-faults.ts';
 import type { HostSelector } from './host-selector.ts';
 

@@ -3,8 +3,8 @@
  * trace or its digest, and exist only in a run that has an observer.
  */
 
-import type { CrashForm } from '../scenario/rounds/scripts.ts';
 import type { Breakpoint } from './breakpoint.ts';
+import type { CrashForm } from './crash-form.ts';
 import type { DiskObserver } from './disk-event.ts';
 import type { FileWatch } from './file-watch.ts';
 

@@ -4,13 +4,13 @@ import type {
   ClockFault,
   DiskAtRestart,
   DiskFault,
-  DiskState,
   HostControls,
   Preempt,
   SignalName,
   Withhold,
 } from '../scenario/faults/hosts/host-controls.ts';
 import type { LinkFault } from '../scenario/faults/link-faults.ts';
+import type { DiskState } from '../trace/crash-form.ts';
 import type { Recorder } from '../trace/recorder.ts';
 import { type Host, isRunning } from './host.ts';
 import type { HostedNode } from './hosted-node.ts';

@@ -1,7 +1,7 @@
 import type { NodeId, Tick, Ticks, Timer } from '../../base/lib/numbers.ts';
 import type { Key } from '../../base/model/ids.ts';
 import type { StoredRecord } from '../../base/model/record.ts';
-import type { DiskState } from '../scenario/faults/hosts/host-controls.ts';
+import type { DiskState } from '../trace/crash-form.ts';
 import type { PlacedRecord } from '../trace/event.ts';
 import type { AnyLogEntry, AnyMessage, AnyNote } from '../trace/kinds.ts';
 

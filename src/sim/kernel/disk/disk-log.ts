@@ -1,6 +1,6 @@
 import type { Dice } from '../../../base/lib/random.ts';
 import type { Ratio } from '../../../base/lib/ratio.ts';
-import type { DiskState } from '../../scenario/faults/hosts/host-controls.ts';
+import type { DiskState } from '../../trace/crash-form.ts';
 import type { AnyLogEntry } from '../../trace/kinds.ts';
 import type { Recovery } from '../../world/disk/disk-content.ts';
 import type { HostDisk } from '../../world/disk/host-disk.ts';

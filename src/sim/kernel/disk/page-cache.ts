@@ -1,5 +1,5 @@
 import { Queue } from '../../../base/lib/queue.ts';
-import type { DiskState } from '../../scenario/faults/hosts/host-controls.ts';
+import type { DiskState } from '../../trace/crash-form.ts';
 import type { LossCause } from '../../trace/disk-event.ts';
 import type { Machine } from '../machine.ts';
 import type { KernelProcess } from '../process.ts';

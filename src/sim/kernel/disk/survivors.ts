@@ -11,8 +11,7 @@
  */
 
 import type { Dice } from '../../../base/lib/random.ts';
-import type { DiskState } from '../../scenario/faults/hosts/host-controls.ts';
-import type { CrashForm } from '../../scenario/rounds/scripts.ts';
+import type { CrashForm, DiskState } from '../../trace/crash-form.ts';
 import type { ByteRange, Change, InodeId, Write } from './change.ts';
 import { BLOCK_BYTES, clipToPages, isAppend, mergeRanges, roundUpToBlock } from './change.ts';
 

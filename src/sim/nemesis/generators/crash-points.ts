@@ -5,7 +5,8 @@
 
 import { must } from '../../../base/lib/assert.ts';
 import { hashText } from '../../../base/lib/hash.ts';
-import type { CrashForm, CrashPoint, Round } from '../../scenario/rounds/scripts.ts';
+import type { CrashPoint, Round } from '../../scenario/rounds/scripts.ts';
+import type { CrashForm } from '../../trace/crash-form.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import type { Ticks } from '../context.ts';
 import { type FaultGenerator, LONG, type Stage } from '../generator.ts';

@@ -1,6 +1,6 @@
 /** The faults of rounds, as plain data. `sim/nemesis` has the scripts that they name. */
 
-import type { DiskState } from '../faults/hosts/host-controls.ts';
+import type { CrashForm } from '../../trace/crash-form.ts';
 import type { SwarmKind } from '../swarm/kinds.ts';
 
 export interface Scripts {
@@ -69,9 +69,6 @@ export interface Round extends Step {
   readonly at: number;
   readonly until: number;
 }
-
-/** A kill, or a power failure that leaves this state of the disk, or one that the seed draws. */
-export type CrashForm = 'kill' | DiskState | 'drawn';
 
 export interface CrashPoint {
   readonly name: string;

@@ -1,6 +1,6 @@
+import { DISK_STATES, type DiskState } from '../../../trace/crash-form.ts';
 import { withRandomVictim } from '../../swarm/fault-generator.ts';
 import { defineCrashPointFields } from './crash-point-fields.ts';
-import { DISK_STATES, type DiskState } from './host-controls.ts';
 import { defineHostFault } from './host-fault.ts';
 import { defineDiskField, restartWith } from './restart.ts';
 

@@ -1,4 +1,5 @@
 import type { Ratio } from '../../../../base/lib/ratio.ts';
+import type { DiskState } from '../../../trace/crash-form.ts';
 
 /**
  * The primitive operations that host faults are built from. The simulator implements them synchronously;
@@ -88,7 +89,3 @@ export type DiskFault =
   | { readonly kind: 'spikes' }
   /** Bit rot: this fraction of the durable entries is corrupt at the next boot. */
   | { readonly kind: 'rot'; readonly ratio: Ratio };
-
-/** What a power failure keeps of the unsynced changes: nothing, the metadata, or also the blocks of the newest write. */
-export const DISK_STATES = ['lost', 'metadata', 'newest'] as const;
-export type DiskState = (typeof DISK_STATES)[number];
