@@ -47,13 +47,15 @@ export function chooseNextCrash(
 ): NextCrash | undefined {
   const [rank, isRare] = [createRanking(points), testRarity(points)];
   const getDelay = ({ misses }: Candidate): number => Math.floor(misses / MAX_MISSES);
+  // Other crashes often lead to a point of the recovery at no cost.
+  const mayWait = (point: Candidate): boolean => point.way === 'crash' && rank(point) > RANKS.dangerous;
   const open = points
     .filter((point) => listOpenForms(point, kind).length > 0)
     .sort(
       (a, b) =>
         getDelay(a) - getDelay(b) ||
+        Number(mayWait(a)) - Number(mayWait(b)) ||
         rank(a) - rank(b) ||
-        // Other crashes often lead to a point of the recovery at no cost.
         Number(a.way === 'crash') - Number(b.way === 'crash') ||
         Number(a.way === 'later') - Number(b.way === 'later') ||
         Number(isRare(b)) - Number(isRare(a)) ||
@@ -66,7 +68,8 @@ export function chooseNextCrash(
       point.way === 'chance' ||
       (getDelay(point) === 0 && (point.way !== 'later' || isDangerous(point))),
   );
-  const due = open.filter((point) => !first || getDelay(first) > 0 || rank(point) <= rank(first));
+  const isFree = !first || getDelay(first) > 0 || (isRecovering && rank(first) > RANKS.call);
+  const due = open.filter((point) => isFree || rank(point) <= rank(first));
   const lead = isRecovering ? due.find(({ way }) => way === 'crash' || way === 'chance') : first;
   const [form] = lead ? listOpenForms(lead, kind) : [];
   if (!lead || !form) return undefined;
@@ -84,6 +87,12 @@ export function chooseNextCrash(
   return trigger
     ? { form: trigger.form, names: [trigger.name], aims }
     : { form, names: listNames(points.filter((point) => !isRare(point))), aims };
+}
+
+/** What an attempt adds to the misses of an aim. A point of the recovery needs time for its trigger, but few such crashes. */
+export function countMisses({ way }: Candidate, isHit: boolean): number {
+  if (way === 'crash') return isHit ? MAX_MISSES / 2 : 1 / 4;
+  return isHit ? 0 : 1;
 }
 
 function listNames(points: readonly Candidate[]): readonly string[] {

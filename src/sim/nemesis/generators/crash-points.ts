@@ -10,7 +10,7 @@ import type { CrashForm } from '../../trace/crash-form.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import type { Ticks } from '../context.ts';
 import { type FaultGenerator, LONG, type Stage } from '../generator.ts';
-import { type Candidate, chooseNextCrash, type NextCrash, testRarity } from '../next-crash.ts';
+import { type Candidate, chooseNextCrash, countMisses, type NextCrash, testRarity } from '../next-crash.ts';
 import { isPlainWrite, isTried, listCoveredForms, listOpenForms } from '../tried-points.ts';
 import { keepBursting, keepWriting, readUnderLeader } from './crash-requests.ts';
 
@@ -68,9 +68,9 @@ function isEnd(event: RareEvent): boolean {
   );
 }
 
-/** The misses of a point count anew after each crash there, and when another way leads to it. */
-function toMissKey({ name, way, crashCount }: Omit<Candidate, 'misses'>): string {
-  return `${way} ${crashCount} ${name}`;
+/** The misses of a point count anew for each form, and when another way leads to it. */
+function toMissKey({ name, way, tried }: Omit<Candidate, 'misses'>): string {
+  return `${way} ${tried} ${name}`;
 }
 
 class CrashPointSearch {
@@ -202,8 +202,7 @@ class CrashPointSearch {
       const isHit = yield* next.aims[0]?.way === 'shutdown'
         ? this.#shutDown(next)
         : this.#crashAt(next.names, next.form);
-      for (const aim of next.aims)
-        if (!isHit || aim.way === 'crash') this.#misses.set(toMissKey(aim), aim.misses + 1);
+      for (const aim of next.aims) this.#misses.set(toMissKey(aim), aim.misses + countMisses(aim, isHit));
     }
   }
 
@@ -274,7 +273,10 @@ class CrashPointSearch {
       this.#lastTick + stepTicks - until,
     );
     // Hosts that return alone can elect one of their own, and so spread a loss that the others would have repaired.
-    const mayLag = numbers.length > 1 && until + waitTicks + limits.failoverTicks < this.#lastTick;
+    const mayLag =
+      numbers.length > 1 &&
+      points[0]?.crashCount === 0 &&
+      until + waitTicks + limits.failoverTicks < this.#lastTick;
     const lagTicks =
       mayLag && hashText(`${at}`, context.scenario.seed) % CRASHES_PER_LAG === 0 ? limits.failoverTicks : 0;
     const fields = {
@@ -339,7 +341,7 @@ class CrashPointSearch {
     // The pass that has just been interrupted has left nothing to destroy.
     if (!wasPassed) crashPoints.passes.delete(point.name);
     const distinct = [...this.stopped].flatMap((host) => crashPoints.distinctForms.get(host) ?? []);
-    if (!point.tried.includes(form)) point.crashCount += 1;
+    point.crashCount += 1;
     point.tried = [...new Set([...point.tried, ...listCoveredForms(form, distinct)])];
     crashPoints.lastHit = { name: point.name, form };
     this.crashCount += 1;

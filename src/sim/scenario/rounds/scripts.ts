@@ -82,7 +82,7 @@ export interface CrashPoint {
   readonly trigger?: { readonly name: string; readonly form: CrashForm } | undefined;
   /** This includes the forms that were skipped, because they would leave the same disk as another. */
   tried: readonly CrashForm[];
-  /** How many crashes those forms took. */
+  /** This includes the crashes that were repeated. */
   crashCount: number;
   /** Whether all hosts that pass it have once been stopped there together. */
   hasStoppedAll: boolean;
