@@ -130,6 +130,7 @@ function formatFate(call: FileCall, isKill: boolean): string {
 
 function formatReason({ event: { kind }, wasSyncing, damage }: FileCall): string {
   if (kind !== 'write' && kind !== 'resize') return 'the folder was not synced';
+  if (wasSyncing && damage?.cause === 'evicted') return 'its sync had failed, and its page was then evicted';
   if (wasSyncing)
     return damage?.cause === 'failed-sync' ? 'its sync had failed' : 'its sync had not completed';
   return damage?.cause === 'outside-range' ? 'only another range was synced' : 'the file was not synced';
