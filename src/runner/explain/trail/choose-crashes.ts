@@ -22,6 +22,8 @@ export interface ChosenCrash extends Crash {
 const MAX_CRASHES = 2;
 /** A removal counts as the work of a recovery for this long after a restart. */
 const RECOVERY_MS = 1000;
+/** A crash so soon after a removal may have kept the host from writing the value again. */
+const INTERRUPTION_MS = 100;
 
 export function chooseCrashes(
   run: WatchedRun,
@@ -101,13 +103,19 @@ function chooseByTrail(run: WatchedRun, trail: Trail, periods: readonly Period[]
     const previous = listStops(host).findLast(({ from }) => from.tick < tick);
     const next = listStops(host).find(({ from }) => from.tick >= tick);
     const sinceRestart = tick - (previous?.to?.tick ?? -Infinity);
-    const isOfRecovery =
-      sinceRestart < Math.min(RECOVERY_MS, (next?.halt?.tick ?? next?.from.tick ?? Infinity) - tick);
-    return examine(
+    const untilStop = (next?.halt?.tick ?? next?.from.tick ?? Infinity) - tick;
+    const period =
+      sinceRestart < Math.min(RECOVERY_MS, untilStop)
+        ? previous
+        : untilStop <= INTERRUPTION_MS
+          ? next
+          : undefined;
+    const crash = examine(
       host,
-      isOfRecovery ? previous : next,
+      period,
       ({ event, damage }) => kind !== 'dropped' || event.path === path || damage?.path === path,
     );
+    if (!keepers.includes(host) || (crash && isOvertaken(crash))) return crash;
   }
   // The value is still in its file, so the store may have lost what leads to it, such as the entry of an index.
   return [...new Set(keepers)]
@@ -119,6 +127,14 @@ function chooseByTrail(run: WatchedRun, trail: Trail, periods: readonly Period[]
       ),
     )
     .find((crash) => crash && crash.suspects.length > 0 && crash.period.from.tick >= lastServedTick);
+}
+
+/** The loss of a second copy, such as a temporary file, is harmless unless a later call has survived. */
+function isOvertaken({ calls, suspects: [first] }: ChosenCrash): boolean {
+  return (
+    first !== undefined &&
+    calls.slice(calls.indexOf(first)).some((call) => !isLost(call) && call.event.file !== first.event.file)
+  );
 }
 
 /** A crash after which the value was still served has not lost it. */

@@ -19,10 +19,16 @@ export type Miss =
   | { readonly kind: 'unreceived'; readonly senders: readonly number[] }
   /** `path` is a file of the host that holds the value in the end. */
   | { readonly kind: 'unapplied'; readonly receipt: Receipt; readonly path: string | undefined }
-  | { readonly kind: 'reordered'; readonly receipt: Receipt; readonly other: Receipt }
+  | {
+      readonly kind: 'reordered';
+      readonly receipt: Receipt;
+      readonly other: Receipt;
+      readonly opposite: readonly number[];
+    }
   | {
       readonly kind: 'lost';
       readonly hadTick: number;
+      readonly path: string | undefined;
       readonly removal?: Sighting | undefined;
       readonly stop: Period | undefined;
     };
@@ -33,14 +39,18 @@ export interface Disagreement {
   readonly host: number;
   readonly read: Access;
   readonly miss: Miss;
-  /** Whether the host has served some later write that another host had accepted. */
-  readonly hasLaterWrites: boolean;
+  /** The hosts that serve the write in the end. */
+  readonly holders: readonly number[];
+  /** What the host serves in the end: no value at all, or even some later write that another host has accepted. */
+  readonly rest: 'nothing' | 'later-writes' | undefined;
 }
 
 /** So many other values are followed, to learn whether the messages between hosts show values at all. */
 const SAMPLED_WRITES = 3;
 /** A host that runs for this long after a receipt has had the time to apply it. */
 const APPLY_MS = 1000;
+/** Hosts that run the same code write a value to their files within this time of each other. */
+const WRITE_MS = 100;
 
 export function findDisagreement(run: WatchedRun, { events }: TraceWitness): Disagreement | undefined {
   const accesses = listRunAccesses(run);
@@ -56,14 +66,20 @@ export function findDisagreement(run: WatchedRun, { events }: TraceWitness): Dis
   const host = findServer(read?.end?.event);
   if (missed === undefined || read === undefined || host === undefined) return undefined;
   const { write } = missed;
-  const replicated = listReplicatedWrites(accesses, host);
-  const facts = {
+  const holders = cited.flatMap((one) => (shows(one, write) ? (findServer(one.end?.event) ?? []) : []));
+  const finalTick = run.events.find(({ kind }) => kind === 'recovery-began')?.tick ?? 0;
+  const final = accesses.filter((one) => isWrite(one) || one.call.event.tick >= finalTick);
+  const hasAny = final.some((one) => one.kind === 'read' && one.value !== null && isAt(one, host));
+  const hasLater = listReplicatedWrites(final, host).some(({ call }) => call.position > write.call.position);
+  const miss = examineMiss(run, { write, host, read }, accesses, listReplicatedWrites(accesses, host));
+  return {
     write,
     host,
     read,
-    hasLaterWrites: replicated.some(({ call }) => call.position > write.call.position),
+    holders,
+    miss,
+    rest: hasLater ? 'later-writes' : hasAny ? undefined : 'nothing',
   };
-  return { ...facts, miss: examineMiss(run, facts, accesses, replicated) };
 }
 
 /** Returns the writes that another host has acknowledged, and this one has served. */
@@ -87,7 +103,7 @@ function listReplicatedWrites(accesses: readonly Access[], host: number): readon
 
 function examineMiss(
   run: WatchedRun,
-  { write, host, read }: Omit<Disagreement, 'miss'>,
+  { write, host, read }: Pick<Disagreement, 'write' | 'host' | 'read'>,
   accesses: readonly Access[],
   replicated: readonly Access[],
 ): Miss {
@@ -110,8 +126,7 @@ function examineMiss(
   const isInFile = listKeepers(inFiles).length > 0;
   const removal = isInFile ? undefined : inFiles.findLast(isRemoval);
   const served = ofKey.findLast((one) => isAt(one, host) && shows(one, write))?.call.event;
-  const receipt = receipts.at(-1);
-  const hadTick = (served ?? inFiles[0] ?? receipt)?.tick;
+  const hadTick = (served ?? inFiles[0] ?? receipts.at(-1))?.tick;
   if (hadTick === undefined) {
     const isVisible =
       sightings.some(isBetweenHosts) ||
@@ -138,12 +153,17 @@ function examineMiss(
   const isSkipped =
     inFiles.length === 0 &&
     sightings.some(
-      ({ kind, tick }) => kind === 'written' && Math.max(tick, hadTick) + APPLY_MS < (stop?.from.tick ?? 0),
+      ({ kind, tick }) =>
+        kind === 'written' && Math.max(tick, hadTick) + WRITE_MS < ((stop?.halt ?? stop?.from)?.tick ?? 0),
     );
-  if (served || removal || (stop && !isInFile && !isSkipped)) return { kind: 'lost', hadTick, removal, stop };
-  return receipt
-    ? { kind: 'unapplied', receipt, path: inFiles.findLast((one) => !isRemoval(one))?.path }
-    : { kind: 'unseen' };
+  const path = isInFile ? findLastingPath(inFiles) : undefined;
+  if (served || removal || (stop && !isSkipped)) return { kind: 'lost', hadTick, path, removal, stop };
+  return receipts[0] ? { kind: 'unapplied', receipt: receipts[0], path } : { kind: 'unseen' };
+}
+
+function findLastingPath(inFiles: readonly Exclude<Sighting, Receipt>[]): string | undefined {
+  return [...new Map(inFiles.map((one) => [one.copy, one])).values()].findLast((one) => !isRemoval(one))
+    ?.path;
 }
 
 /** The host has received the value that it kept after the missed one, or the two in another order than some other host. */
@@ -158,10 +178,10 @@ function findReordering(
   const getOrder = ([a, b]: readonly (Place | undefined)[]): number =>
     a && b ? Math.sign(b.eventIndex - a.eventIndex) : 0;
   const [first, last] = [listPair(host, 0), listPair(host, -1)];
-  const differs =
-    getOrder(first) > 0 || servers.some((other) => getOrder(listPair(other, 0)) * getOrder(first) < 0);
+  const opposite = servers.filter((other) => getOrder(listPair(other, 0)) * getOrder(first) < 0);
+  const differs = getOrder(first) > 0 || opposite.length > 0;
   const [receipt, other] = differs ? first : getOrder(last) > 0 ? last : [];
-  return receipt && other && { kind: 'reordered', receipt, other };
+  return receipt && other && { kind: 'reordered', receipt, other, opposite };
 }
 
 function listReceipts(sightings: readonly Sighting[], host: number): readonly Receipt[] {

@@ -73,7 +73,7 @@ export function tellCluster(run: WatchedRun, checker: string, witness: TraceWitn
   }));
   return [...steps.filter((step) => kept.has(step)), ...gap]
     .sort((a, b) => a.tick - b.tick || a.eventIndex - b.eventIndex)
-    .map((step) => (disagreement && step !== steps.at(-1) ? withRolesOf(disagreement.host, step) : step))
+    .map((step) => (disagreement && step !== steps.at(-1) ? withRolesOf(disagreement, step) : step))
     .map(({ rank, ...step }) => ({ ...step, weight: rank === 0 ? 'strong' : 'plain' }));
 }
 

@@ -5,6 +5,7 @@ import { joinWithAnd } from '../../../base/lib/words.ts';
 import { formatAccessValue } from '../../../check/recovery/checkers.ts';
 import type { TraceWitness } from '../../../check/trace/witness.ts';
 import { listServerHosts } from '../../../sim/scenario/scenario.ts';
+import type { TraceEvent } from '../../../sim/trace/event.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
 import { createWording } from '../../run/create-wording.ts';
 import type { Stop } from '../steps/line.ts';
@@ -16,6 +17,10 @@ import type { WatchedRun } from './sighting.ts';
 import type { RankedStep } from './tell-trail.ts';
 
 const OUTCOME_WORDS = { ok: '', unknown: 'unacknowledged ', failed: 'refused ' };
+const REST_WORDS = {
+  nothing: ', and serves no value at all',
+  'later-writes': ', although it has later writes',
+};
 /** A write is mostly replicated within this time after its reply. */
 const REPLICATION_MS = 100;
 const MAX_NAMED_FAULTS = 2;
@@ -38,19 +43,22 @@ export function tellConclusion(
   };
 }
 
-/** The stacks of healthy hosts would mislead. */
-export function withRolesOf(host: number, { stops = [], ...step }: RankedStep): RankedStep {
-  const keepsRole = (stop: Stop): boolean => stop.host === host && stop.role !== 'read';
+/** The stacks of healthy hosts, and of harmless steps, would mislead. */
+export function withRolesOf({ host, miss }: Disagreement, { stops = [], ...step }: RankedStep): RankedStep {
+  const keepsRole = (stop: Stop): boolean =>
+    miss.kind === 'lost' && !miss.path && stop.host === host && stop.role !== 'read';
   return { ...step, stops: stops.map((stop) => (keepsRole(stop) ? stop : { ...stop, role: undefined })) };
 }
 
 function formatDisagreement(run: WatchedRun, disagreement: Disagreement): string {
-  const { name, time } = createWording(run.scenario);
-  const { host, write, hasLaterWrites } = disagreement;
+  const { name, names, time } = createWording(run.scenario);
+  const { host, write, holders, rest } = disagreement;
   const what = `the ${OUTCOME_WORDS[write.outcome]}${write.value === null ? 'deletion of' : 'write to'} ${write.key}`;
-  const later = hasLaterWrites ? ', although it has later writes' : '';
+  // A write that was never acknowledged may as well have been applied too early.
+  const doubt =
+    write.outcome === 'ok' ? '' : `. Check also whether ${names(holders)} should serve such a write`;
   return sanitize(
-    `${name(host)} lacks ${what} of ${time(write.call.event.tick)}${later}: ${formatMiss(run, disagreement)}. ${formatFaults(run, disagreement)}`,
+    `${name(host)} lacks ${what} of ${time(write.call.event.tick)}${rest ? REST_WORDS[rest] : ''}: ${formatMiss(run, disagreement)}. ${formatFaults(run, disagreement)}${doubt}`,
   );
 }
 
@@ -81,13 +89,15 @@ function formatMiss({ scenario }: WatchedRun, { miss, read, write }: Disagreemen
     case 'unapplied':
       return `it received the value ${formatReceipt(miss.receipt)}${miss.path ? `, and has it in ${miss.path}` : ''}, but was never seen to serve it`;
     case 'reordered':
-      return `it received that value ${formatReceipt(miss.receipt)}, and ${formatAccessValue(read)} ${formatReceipt(miss.other)}, and kept the one that came ${miss.other.eventIndex > miss.receipt.eventIndex ? 'last' : 'first'}`;
+      return `it received that value ${formatReceipt(miss.receipt)}, and ${formatAccessValue(read)} ${formatReceipt(miss.other)}, and kept the one that came ${miss.other.eventIndex > miss.receipt.eventIndex ? 'last' : 'first'}${miss.opposite.length > 0 ? `; ${names(miss.opposite)} received the two in the other order` : ''}`;
     case 'lost': {
-      const { hadTick, removal, stop } = miss;
-      const had = `it had the value at ${time(hadTick)}`;
+      const { hadTick, path, removal, stop } = miss;
+      const had = `the value was seen there at ${time(hadTick)}`;
+      if (path)
+        return `${had}, and is still in ${path}, but the host does not serve it${stop ? ' after a restart' : ' any more'}`;
       if (removal && removal.kind !== 'sent')
         return `${had}, but at ${time(removal.tick)} ${removal.kind === 'dropped' ? `a power failure drops it from ${removal.path}` : `${removal.path} is ${removal.kind}`}`;
-      return `${had}, ${stop ? `but at ${time(stop.from.tick)} ${formatPeriod(stop, wording)}` : 'and lost it without a restart'}`;
+      return `${had}, ${stop ? `but at ${time(stop.from.tick)} ${formatPeriod(stop, wording)}` : 'and is lost without a restart'}`;
     }
   }
 }
@@ -101,12 +111,18 @@ function formatFaults(run: WatchedRun, { host, write: { call, end = call } }: Di
   const begun = joinPeriods(listPeriods(run)).filter(
     ({ condition, hosts, from }) =>
       condition !== 'leading' &&
+      !isLatency(run.events[from.eventIndex]) &&
       from.tick <= end.event.tick + REPLICATION_MS &&
       (hosts.length === 0 || hosts.includes(host) || condition === 'cut-off'),
   );
   const active = begun.filter(({ to }) => (to?.tick ?? Infinity) >= call.event.tick);
   if (active.length > 0)
-    return `The fault at that write: ${joinWithAnd(active.slice(-MAX_NAMED_FAULTS).map(format))}`;
+    return `The fault during that write: ${joinWithAnd(active.slice(-MAX_NAMED_FAULTS).map(format))}`;
   const last = begun.at(-1);
-  return `At that write, ${name(host)} had no fault${last ? `; the last one before: ${format(last)}` : ''}`;
+  return `During that write, ${name(host)} had no fault${last ? `; the last one before: ${format(last)}` : ''}`;
+}
+
+/** Even the row without faults has latency. */
+function isLatency(event: TraceEvent | undefined): boolean {
+  return event?.kind === 'fault-installed' && event.name === 'latency';
 }

@@ -51,7 +51,17 @@ export function examineLoss(run: WatchedRun, witness: TraceWitness, stops: reado
     return { fate, step: tellLastRestart(run, trail, hosts, restarts) };
   const copies = withoutLeftovers(trail, ackIndex);
   const files = examineFiles(fate, copies, ackIndex);
-  const step = (files === 'kept' ? tellKeepers : tellLastRemoval)(run, copies);
+  const end = (files === 'kept' ? tellKeepers : tellLastRemoval)(run, copies);
+  // A replicated log rightly drops an entry that only one host had, so the bug is then the acknowledgement.
+  const writers = listHosts(
+    trail.sightings.filter(({ eventIndex }) => eventIndex < ackIndex),
+    'written',
+  );
+  const [sole, ...others] = hosts.filter((host) => writers.includes(host));
+  const step =
+    end && files === 'removed' && hosts.length > 1 && sole && others.length === 0
+      ? `${end}. It was acknowledged when only ${createWording(run.scenario).name(sole)} had written it`
+      : end;
   return { fate, files, step, removalTick: copies.sightings.findLast(isRemoval)?.tick };
 }
 

@@ -6,9 +6,16 @@ import { runFailure } from './run-failure.ts';
 const [FIRST, SECOND] = ['qzkaxdasathzqr', 'mwpdhrubnxoeil'];
 
 /** Each host sends its writes to the others once. The options plant a bug in the handling of the key x. */
-const formatStore = ({ skips = 'false', delay = '0', code = 'text', syncs = 'true' }) => `${SERVE}
+const formatStore = ({
+  skips = 'false',
+  delay = '0',
+  code = 'text',
+  syncs = 'true',
+  loads = true,
+}) => `${SERVE}
 const fs = require('node:fs'), me = require('node:os').hostname(), log = fs.openSync('log', 'a');
 const values = new Map(fs.readFileSync('log', 'utf8').split('\\n').map((line) => line.split(' ')));
+if (!${loads}) values.clear();
 const code = (text) => ${code};
 const apply = (key, value) => {
   if (${skips}) return;
@@ -41,7 +48,7 @@ const CASES = {
     {},
     [OUTAGE],
     'convergence:unreceived',
-    /never received such a message\. The fault at that write: the process of db2 ends/,
+    /never received such a message\. The fault during that write: the process of db2 ends/,
   ],
   'did not apply it': [
     { skips: SKIPS },
@@ -49,9 +56,9 @@ const CASES = {
     'convergence:unapplied',
     /received the value from db1 .* db2 had no fault$/,
   ],
-  'did not apply it, long before a restart': [
+  'did not apply it, well before a restart': [
     { skips: SKIPS },
-    [put(200, FIRST), '{ at: 1800, kill: db2, until: 1801 }'],
+    [put(200, FIRST), '{ at: 600, kill: db2, until: 601 }'],
     'convergence:unapplied',
     /never seen to serve it/,
   ],
@@ -59,13 +66,21 @@ const CASES = {
     { delay: `host === 'db2' && value === '${FIRST}' ? 300 : 0` },
     [put(200, FIRST), put(300, SECOND)],
     'convergence:reordered',
-    new RegExp(`"${FIRST}" from db1 at \\d+ ms, and kept the one that came last`),
+    new RegExp(
+      `"${FIRST}" from db1 at \\d+ ms, and kept the one that came last; db1 and db3 received the two in the other order`,
+    ),
   ],
   'lost it': [
     { syncs: 'false' },
     ['{ at: 600, crash: db2, unsynced: lost, until: 610 }'],
     'convergence:lost',
     /a power failure drops it from log/,
+  ],
+  'did not load it from its file': [
+    { loads: false },
+    ['{ at: 600, kill: db2, until: 610 }'],
+    'convergence:lost',
+    /is still in log, but the host does not serve it after a restart/,
   ],
   'gets only encoded messages': [
     { code: "[...text].reverse().join('')" },

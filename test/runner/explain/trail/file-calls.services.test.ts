@@ -48,6 +48,12 @@ test('the lost lines of a log of messages are neither listed nor blamed', async 
   t.notRegex(table, /server.log/);
 });
 
+test('the loss of an unfinished second copy is not blamed', async (t) => {
+  const store = `${LOG_STORE} values.clear();
+if (!fs.statSync('log').size) setTimeout(() => fs.writeFileSync('next', fs.readFileSync('log')), 997);`;
+  t.like(await run(t, store), { id: 'unrestored', lostCalls: undefined });
+});
+
 test('of several kills, the one after the removal of the value is shown, and it loses no call', async (t) => {
   const kills = [100, 200, 1000, 1300].map((at) => `{ at: ${at}, kill: db1, until: ${at + 10} }`);
   const { table, story, lostCalls } = await run(
