@@ -108,9 +108,14 @@ export function placeFindings(
   };
   const byFile = new Map<string, SavedFaults | undefined>();
   const allowed = listPermissions(must(scenario.roundLimits, 'rounds')).join(' ');
+  // If one failure of a run has broken a promise, then its faults were promised.
+  const promisedFiles = new Set(
+    causes.flatMap(({ failures }) => failures.flatMap(({ file, promised }) => (promised ? file : []))),
+  );
   for (const { failures, places } of causes)
     for (const earlier of failures) {
-      const { file, promised } = earlier;
+      const { file } = earlier;
+      const promised = promisedFiles.has(file);
       const own = rows.find(({ situation }) => situation.title === earlier.situation && !situation.obstacle);
       // The row's first run has the very seed and plan of such a finding, so one row of a cause is enough to repeat.
       const isFirstRun = basename(file) === `${own?.situation.name}-${scenario.seed}.yaml`;

@@ -20,8 +20,10 @@ export class CrashPointWatch {
   readonly distinctForms = new Map<number, readonly CrashForm[]>();
   /** The latest crash at a point. */
   lastHit: CrashPoint['trigger'];
-  /** The hosts that are shutting down. Undefined before the first shutdown. */
-  stopping: readonly number[] | undefined;
+  /** The hosts that are shutting down. */
+  stopping: readonly number[] = [];
+  /** Whether a shutdown has come to its end or to an awaited point, and was not just cut short. */
+  hasShutDown = false;
   readonly #lastTicks = new Map<CrashPoint, number>();
   readonly #context: Context;
   readonly #nemesis: Nemesis;
@@ -61,7 +63,7 @@ export class CrashPointWatch {
   addPass(host: number, name: string): void {
     if (!this.hasBegun || !this.#context.limits.groups.some(({ hosts }) => hosts.includes(host))) return;
     if (this.points.size >= MAX_LISTED_POINTS && !this.points.has(name)) return;
-    const isStopping = this.stopping?.includes(host) === true;
+    const isStopping = this.stopping.includes(host);
     const point = this.points.get(name) ?? {
       name,
       passes: 0,

@@ -68,12 +68,12 @@ export class Interpreter implements Stage {
   get played(): Played {
     const { scenario, aimedMoments, hitHosts, lastWrite, takeoverCount } = this.context;
     const acts = [...scenario.acts, ...this.#log.acts.filter((act) => !this.#log.idle.has(act))];
-    const { points, mappedFiles, stopping } = this.crashPoints;
+    const { points, mappedFiles, hasShutDown } = this.crashPoints;
     const triesPoints = findScripts(scenario)?.rounds.some(({ play }) => play === 'crash-points');
     const tried = triesPoints && {
       crashPoints: [...points.values()],
       mappedFiles: [...mappedFiles],
-      hasShutDown: !!stopping,
+      hasShutDown,
     };
     return {
       scenario: withScripts({ ...scenario, acts: acts.sort((a, b) => a.at - b.at) }, undefined),
@@ -92,7 +92,7 @@ export class Interpreter implements Stage {
       record: (event) => {
         context.watch.record(event);
         if (event.kind === 'exit')
-          crashPoints.stopping &&= crashPoints.stopping.filter((host) => host !== event.host);
+          crashPoints.stopping = crashPoints.stopping.filter((host) => host !== event.host);
       },
       disks: context.watch.disks,
       onListen: (host, port) => {

@@ -146,3 +146,11 @@ process.on('SIGTERM', () => {
     t.deepEqual([grade.hasShutDown, failures.length > 0], new Array(2).fill(faults !== '[kill]'));
   }
 });
+
+test('a shutdown that is cut short before any point does not count as tried', async (t) => {
+  const store = `${RENAMING['store.js']}\nprocess.on('SIGTERM', () => {});`;
+  const cluster = loadCluster(t, formatSingle('once: 1').replace('[kill]', '[kill, term]'), {
+    'store.js': store,
+  });
+  t.false((await runFirstOfRow(cluster, 'kill-all')).grade.hasShutDown);
+});

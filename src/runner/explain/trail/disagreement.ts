@@ -15,7 +15,7 @@ import { followWrite } from './trail.ts';
 export type Receipt = Extract<Sighting, { readonly kind: 'sent' }>;
 
 export type Miss =
-  | { readonly kind: 'unseen' }
+  | { readonly kind: 'unseen'; readonly receipt?: Receipt | undefined }
   | { readonly kind: 'unreceived'; readonly senders: readonly number[] }
   /** `path` is a file of the host that holds the value in the end. */
   | { readonly kind: 'unapplied'; readonly receipt: Receipt; readonly path: string | undefined }
@@ -148,7 +148,10 @@ function examineMiss(
       period.from.tick >= hadTick &&
       period.from.tick <= (nextMiss ?? read).call.event.tick,
   );
-  if (reordering && removal?.kind !== 'dropped') return reordering;
+  // Overlapping writes have no order of their own, so only that of another host can differ.
+  const isOlder = (kept?.end?.position ?? Infinity) < write.call.position;
+  if (reordering && (isOlder || reordering.opposite.length > 0) && removal?.kind !== 'dropped')
+    return reordering;
   // The others have written it to a file, and this host has not, although it had the time.
   const isSkipped =
     inFiles.length === 0 &&
@@ -156,6 +159,9 @@ function examineMiss(
       ({ kind, tick }) =>
         kind === 'written' && Math.max(tick, hadTick) + WRITE_MS < ((stop?.halt ?? stop?.from)?.tick ?? 0),
     );
+  const areFilesOpaque =
+    run.scenario.baseline?.writesFiles !== false && sightings.every(({ kind }) => kind === 'sent');
+  if (stop && !served && areFilesOpaque) return { kind: 'unseen', receipt: receipts[0] };
   const path = isInFile ? findLastingPath(inFiles) : undefined;
   if (served || removal || (stop && !isSkipped)) return { kind: 'lost', hadTick, path, removal, stop };
   return receipts[0] ? { kind: 'unapplied', receipt: receipts[0], path } : { kind: 'unseen' };
@@ -172,7 +178,7 @@ function findReordering(
   kept: readonly Sighting[],
   host: number,
   servers: readonly number[],
-): Miss | undefined {
+): Extract<Miss, { readonly kind: 'reordered' }> | undefined {
   const listPair = (at: number, index: 0 | -1): readonly (Receipt | undefined)[] =>
     [missed, kept].map((sightings) => listReceipts(sightings, at).at(index));
   const getOrder = ([a, b]: readonly (Place | undefined)[]): number =>

@@ -5,8 +5,9 @@ import { joinWithAnd } from '../../../base/lib/words.ts';
 import { formatAccessValue } from '../../../check/recovery/checkers.ts';
 import type { TraceWitness } from '../../../check/trace/witness.ts';
 import { listServerHosts } from '../../../sim/scenario/scenario.ts';
-import type { TraceEvent } from '../../../sim/trace/event.ts';
+import { findServer, type TraceEvent } from '../../../sim/trace/event.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
+import { hostNumber } from '../../../sim/world/node-ids.ts';
 import { createWording } from '../../run/create-wording.ts';
 import type { Stop } from '../steps/line.ts';
 import { locateEvent } from './accesses.ts';
@@ -79,6 +80,8 @@ function formatMiss({ scenario }: WatchedRun, { miss, read, write }: Disagreemen
     `from ${listServerHosts(scenario).includes(host) ? name(host) : 'the client'} at ${time(tick)}`;
   switch (miss.kind) {
     case 'unseen':
+      if (miss.receipt)
+        return `it received the value ${formatReceipt(miss.receipt)} and restarted later, but no file shows whether it had applied it`;
       return write.value === null
         ? 'a deletion has no value that could be followed, so the reason is unknown'
         : 'the value was not seen in its messages, which may be encoded, so the reason is unknown';
@@ -107,19 +110,20 @@ function formatFaults(run: WatchedRun, { host, write: { call, end = call } }: Di
   const { name, time } = wording;
   const format = (period: Period): string =>
     `${formatPeriod(period, wording)} (at ${time(period.from.tick)}${period.to && period.to !== period.from ? `, until ${time(period.to.tick)}` : ''})`;
+  const sender = findServer(end.event) ?? hostNumber(call.event.node, run.scenario.hosts.length);
   // A fault of the network may hit the link to this host, whichever side it names.
   const begun = joinPeriods(listPeriods(run)).filter(
     ({ condition, hosts, from }) =>
       condition !== 'leading' &&
       !isLatency(run.events[from.eventIndex]) &&
       from.tick <= end.event.tick + REPLICATION_MS &&
-      (hosts.length === 0 || hosts.includes(host) || condition === 'cut-off'),
+      (hosts.length === 0 || hosts.includes(host) || hosts.includes(sender) || condition === 'cut-off'),
   );
   const active = begun.filter(({ to }) => (to?.tick ?? Infinity) >= call.event.tick);
   if (active.length > 0)
     return `The fault during that write: ${joinWithAnd(active.slice(-MAX_NAMED_FAULTS).map(format))}`;
   const last = begun.at(-1);
-  return `During that write, ${name(host)} had no fault${last ? `; the last one before: ${format(last)}` : ''}`;
+  return `During that write, ${name(host)} had no fault${last ? `; the last fault before it: ${format(last)}` : ''}`;
 }
 
 /** Even the row without faults has latency. */

@@ -118,7 +118,7 @@ function formatFate(call: FileCall, isKill: boolean): string {
     case 'synced':
       return 'synced';
     case 'stored':
-      return call.event.kind === 'write' ? 'written back without a sync' : 'on the disk';
+      return call.event.kind === 'write' ? 'not synced, but written back or cut off since' : 'on the disk';
     case 'kept':
       return isKill ? 'kept' : 'kept, though not synced';
     case 'torn':
@@ -129,7 +129,7 @@ function formatFate(call: FileCall, isKill: boolean): string {
 }
 
 function formatReason({ event: { kind }, wasSyncing, damage }: FileCall): string {
-  if (kind !== 'write' && kind !== 'resize') return 'the folder was not synced';
+  if (kind !== 'write' && kind !== 'resize') return 'the folder was not yet synced';
   if (wasSyncing && damage?.cause === 'evicted') return 'its sync had failed, and its page was then evicted';
   if (wasSyncing)
     return damage?.cause === 'failed-sync' ? 'its sync had failed' : 'its sync had not completed';

@@ -58,7 +58,7 @@ function joinSome(names: readonly string[], rest: string): string {
 function describeGaps(rows: readonly Row[]): readonly string[] {
   const hasShutDown = rows.some(({ runs }) => runs.some((run) => run.hasShutDown));
   const hasCompacted = rows.some((row) =>
-    row.crashPoints.some((one) => isDangerous(one) && !one.isOfRecovery),
+    row.crashPoints.some((one) => isDangerous(one) && !one.isOfRecovery && !one.isOfShutdown),
   );
   return [
     `no crash point was tried in the first start${hasShutDown ? '' : ' or in a shutdown'}`,

@@ -191,7 +191,9 @@ function createTable(store: GradedStore, getNumber: (failure: RowFailure) => num
       ...remarks,
       ...notes,
     ],
-    caveats: mergeCaveats(...rows.flatMap(({ runs }) => runs.map(({ caveats }) => caveats))),
+    caveats: mergeCaveats(
+      ...rows.flatMap(({ runs, repeats }) => [...runs, ...repeats].map(({ caveats }) => caveats)),
+    ),
     baseline: scenario?.baseline?.lines ?? [],
     codeCoverage: store.codeCoverage,
     rows: rows.map((row) => createRow(row, must(grading, 'a grading'), getNumber)),

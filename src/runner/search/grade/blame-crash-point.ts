@@ -9,6 +9,7 @@ import { listServerHosts, type Scenario } from '../../../sim/scenario/scenario.t
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import { type CrashPointEvent, formatCrashAtPoint } from '../../explain/trail/crash-point.ts';
 import type { WatchedRun } from '../../explain/trail/sighting.ts';
+import { findTrail } from '../../explain/trail/trail.ts';
 import { createWording } from '../../run/create-wording.ts';
 import { judgeRun } from '../../run/judge-run.ts';
 import { runUntilFailure } from '../../run/run-until-failure.ts';
@@ -23,8 +24,8 @@ const CHECKERS = ['acknowledged-writes', 'recovery', 'no-panic'];
 const MAX_RECOVERY_FAILOVERS = 8;
 /** The runs of the search, times the hosts of each. A right guess needs two runs, and two more confirm the result. */
 const MAX_HOST_RUNS = 9;
-/** Any crash loses such a write, or the diagnosis already names the call that was lost. */
-const CLEAR_CAUSES = ['memory', 'unsynced', 'change-lost'];
+/** Any crash loses such a write. */
+const CLEAR_CAUSES = ['memory', 'unsynced'];
 const REMOVING_CALLS = ['empty', 'truncate', 'unlink', 'rename'];
 
 /** What any worker needs of a failed run to find its crash point. */
@@ -61,13 +62,25 @@ export function examineCrashes(
   const act = scenario.acts
     .filter((one) => one.kind === 'crash-at')
     .find((one) => stop && isStopOf(one, stop));
-  if (act && diagnosis.id === 'removed')
+  if (act && diagnosis.id === 'removed' && isFirstSinceWritten(run, witness, act, stops))
     return { diagnosis: withCrashPoint(diagnosis, formatBlame(scenario, act, stops, witness)) };
   const saved = { seed: scenario.seed, expectations: scenario.expectations, schedule: toSchedule(scenario) };
   return {
     diagnosis,
     crashes: { ...saved, checker, witness: { ...witness, events: [] }, stops, suspectTick },
   };
+}
+
+/** After an earlier crash, the removed copy may have been a leftover that the store no longer read. */
+function isFirstSinceWritten(
+  run: WatchedRun,
+  witness: TraceWitness,
+  act: CrashAtAct,
+  stops: readonly CrashPointEvent[],
+): boolean {
+  const written = findTrail(run, witness)?.sightings.findLast(({ kind }) => kind === 'written');
+  const first = written && stops.find(({ tick }) => tick >= written.tick);
+  return first !== undefined && isStopOf(act, first);
 }
 
 /** Returns undefined if another fault is decisive, if the same crash does harm at an ordinary moment too, or if the runs are used up. */

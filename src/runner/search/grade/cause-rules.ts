@@ -14,7 +14,7 @@ export const SUMMARIES = {
   unwritten: 'an acknowledged write is not seen in any file, and is lost when its hosts restart',
   unrestored: 'an acknowledged write reaches a file, but is missing after a restart',
   'change-lost':
-    'an acknowledged write stays in a file, but a power failure loses another change that goes with it',
+    'an acknowledged write stays in a file, but a power failure loses another change from that time',
   stranded: 'an acknowledged write is missing, and a host that has it in a file does not start again',
   dropped: 'the hosts drop or overwrite an acknowledged write while they keep running',
   undeleted: 'a deleted key comes back',

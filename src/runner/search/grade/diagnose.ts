@@ -50,7 +50,8 @@ export function diagnose({ checker, key, run }: RecordedFailure): Diagnosis {
     summary,
     steps: steps.slice(-MAX_STEPS).map(({ tick, text }) => `${tick} ms: ${text}`),
     decisiveStep: isLoss && !harm ? loss.step : miss && strong.at(-1)?.text,
-    lostCalls,
+    // The decisive step of an unsynced write says the same.
+    lostCalls: id === 'unsynced' && loss.step ? undefined : lostCalls,
     belongsTo: findWiderCause(checker, witness, evidence),
     errors: witness.cause?.length || id === 'memory' ? [] : quoteErrors(run, witness, faults),
   };

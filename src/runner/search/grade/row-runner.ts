@@ -1,5 +1,6 @@
 /** Hands the runs of a table to the workers, and gives their results to the rows and the earlier causes. */
 
+import { basename } from 'node:path';
 import { must } from '../../../base/lib/assert.ts';
 import { MAX_SEED } from '../../../base/lib/random.ts';
 import { runInOrder } from '../../../base/os/run-in-order.ts';
@@ -24,14 +25,18 @@ export class RowRunner {
   async run(runs: readonly DueRun[], isWanted: (row: Row) => boolean = () => true): Promise<void> {
     const { graders, signal, onBegin } = this.#options;
     // The earlier causes are asked before any result comes, so the number of workers does not matter.
-    const searched = this.#options.earlier.flatMap((cause) => (cause.isConfirmed ? [] : cause.places));
+    const open = this.#options.earlier.filter((cause) => !cause.isConfirmed);
+    const searched = open.flatMap(({ places }) => places);
+    const neededFiles = open.flatMap(({ failures }) => failures.map(({ file }) => basename(file)));
     const runRow = async (grader: Grader, run: DueRun): Promise<RowResult | undefined> => {
       const { row } = run;
       if (!isWanted(row)) return undefined;
       onBegin?.(row, run.saved ? 'saved' : 'own');
       // A known key may have another cause.
       const known = searched.some((place) => place.row === row) ? [] : row.marks;
-      return grader.runRow({ ...this.#beginRun(run), known });
+      const task = this.#beginRun(run);
+      const isRetry = task.isRetry || neededFiles.includes(`${task.name}-${task.seed}.yaml`);
+      return grader.runRow({ ...task, known, isRetry });
     };
     await runInOrder(runs, {
       workers: graders.map((grader) => (run: DueRun) => runRow(grader, run)),

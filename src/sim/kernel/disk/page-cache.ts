@@ -4,7 +4,7 @@ import type { LossCause } from '../../trace/disk-event.ts';
 import type { Machine } from '../machine.ts';
 import type { KernelProcess } from '../process.ts';
 import type { ByteRange, Change, InodeId, SyncScope, Write } from './change.ts';
-import { alters, altersLayout, clipToPages, mergeRanges } from './change.ts';
+import { alters, altersLayout, BLOCK_BYTES, clipToPages, mergeRanges, roundUpToBlock } from './change.ts';
 import type { DiskLog } from './disk-log.ts';
 import type { DiskReporter } from './disk-reporter.ts';
 import { chooseSurvivors, getList, listDistinctForms, listSurvivors, type Survivor } from './survivors.ts';
@@ -57,6 +57,7 @@ export class PageCache<C extends Change> {
   readonly #writes = new Map<InodeId, Numbered<C>[]>();
   /** The writes whose sync has failed. */
   readonly #dropped: (readonly Numbered<C>[])[] = [];
+  readonly #droppedByPage = new Map<string, Numbered<C>[]>();
   /** How many changes were made before the last write-back that has committed the journal. */
   #committedCount = 0;
   /** The batches that are on their way to the disk. */
@@ -184,7 +185,10 @@ export class PageCache<C extends Change> {
     this.#reporter?.report('sync', inOrder(whole));
     if (error !== undefined) {
       this.#reporter?.reportFailedSync(inode);
-      for (const entry of whole) entry.cause = 'failed-sync';
+      for (const entry of whole) {
+        entry.cause = 'failed-sync';
+        getList(this.#droppedByPage, namePage(inode, (entry.change as C & Write).offset)).push(entry);
+      }
       this.#dropped.push(whole);
       return this.#writeBack([], onDone);
     }
@@ -206,11 +210,17 @@ export class PageCache<C extends Change> {
 
   /** Marks the dropped writes that Linux would have stored with these ranges, had their pages stayed in the cache. */
   #markEvicted(inode: InodeId, synced: readonly ByteRange[]): void {
-    for (const entry of this.#dropped.flat()) {
-      const write = entry.change as C & Write;
-      if (write.inode === inode && synced.some((range) => clipToPages(write, range).length === write.length))
-        entry.cause = 'evicted';
-    }
+    if (this.#droppedByPage.size === 0) return;
+    for (const range of synced)
+      for (
+        let offset = range.offset;
+        offset < roundUpToBlock(range.offset + range.length);
+        offset += BLOCK_BYTES
+      )
+        for (const entry of this.#droppedByPage.get(namePage(inode, offset)) ?? []) {
+          const write = entry.change as C & Write;
+          if (clipToPages(write, range).length === write.length) entry.cause = 'evicted';
+        }
   }
 
   #scheduleWriteBack(what: 'metadata' | 'contents'): void {
@@ -261,4 +271,8 @@ export class PageCache<C extends Change> {
 
 function inOrder<C>(changes: readonly Numbered<C>[]): readonly C[] {
   return changes.toSorted((a, b) => a.number - b.number).map(({ change }) => change);
+}
+
+function namePage(inode: InodeId, offset: number): string {
+  return `${Math.floor(offset / BLOCK_BYTES)} ${inode}`;
 }

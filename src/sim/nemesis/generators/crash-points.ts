@@ -252,6 +252,7 @@ class CrashPointSearch {
     let isHit = false;
     while (!isHit && context.tick < until && crashPoints.stopping.length > 0)
       isHit = yield* this.#crashAt(next?.names ?? [], next?.form ?? 'kill');
+    crashPoints.hasShutDown ||= isHit || crashPoints.stopping.length === 0;
     crashPoints.stopping = [];
     if (!isHit) nemesis.inject({ kind: this.#round.kind, loses: 'all' }, numbers, context.tick + DOWN_TICKS);
     return isHit;

@@ -19,10 +19,10 @@ test('an unsynced rename is listed with both names, and the cause names it', asy
     `fs.writeFileSync('next', fs.readFileSync('log') + '<' + key + ' ' + value + '>', { flush: true }); fs.renameSync('next', 'log');`,
   );
   const { table, lostCalls } = await run(t, store);
-  t.regex(table, /write \| next, .* \| synced\nrename \| next to log \| LOST: the folder was not synced/);
+  t.regex(table, /write \| next, .* \| synced\nrename \| next to log \| LOST: the folder was not yet synced/);
   t.regex(
     lostCalls,
-    /on db1, a power failure loses the rename of next to log \(the folder was not synced\)$/,
+    /on db1, a power failure loses the rename of next to log \(the folder was not yet synced\)$/,
   );
 });
 

@@ -177,3 +177,13 @@ faults: [{ at: 50, pause: db1, until: 51 }, { at: 100, operation: { read: die-ap
     /nothing to explain/,
   );
 });
+
+test.serial('a new bug in the same row does not overwrite the faults of an open finding', async (t) => {
+  const { folder, write, run, readTable } = createProject(t, LOG_STORE, 'crash');
+  await run('grade a.yaml --seeds 1 --rows crash-all');
+  const path = join(folder, readTable().failures[0].file);
+  const saved = readFileSync(path, 'utf8');
+  write('store.js', `${LOG_STORE} fs.writeFileSync('lock', '', { flag: 'wx', flush: true });`);
+  t.regex(await run('grade a.yaml --seeds 1 --rows crash-all'), /could not be checked: a write/);
+  t.is(readFileSync(path, 'utf8'), saved);
+});
