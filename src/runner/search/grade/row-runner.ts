@@ -1,6 +1,5 @@
 /** Hands the runs of a table to the workers, and gives their results to the rows and the earlier causes. */
 
-import { basename } from 'node:path';
 import { must } from '../../../base/lib/assert.ts';
 import { MAX_SEED } from '../../../base/lib/random.ts';
 import { runInOrder } from '../../../base/os/run-in-order.ts';
@@ -27,7 +26,9 @@ export class RowRunner {
     // The earlier causes are asked before any result comes, so the number of workers does not matter.
     const open = this.#options.earlier.filter((cause) => !cause.isConfirmed);
     const searched = open.flatMap(({ places }) => places);
-    const neededFiles = open.flatMap(({ failures }) => failures.map(({ file }) => basename(file)));
+    const neededFiles = open.flatMap(({ failures }) =>
+      failures.map(({ file }) => file.split(/[\\/]/).at(-1)),
+    );
     const runRow = async (grader: Grader, run: DueRun): Promise<RowResult | undefined> => {
       const { row } = run;
       if (!isWanted(row)) return undefined;
