@@ -61,7 +61,7 @@ traced(
     if (isCopied) return;
     t.deepEqual(
       lines.filter((line) => !/read-only|^is refused/.test(line)),
-      ['tried 26'],
+      ["setxattr was refused, although ext4 has it, so only the program's fallback is tested", 'tried 26'],
     );
     t.true(lines.some((line) => line.startsWith(`app1 could not write to ${target}/a,`)));
   },
