@@ -52,7 +52,7 @@ for (const [argument, reason] of [
 ] as const)
   needs(TRACER).test(`a compiler that fails on ${argument} stops only the package`, (t) => {
     const cc = `case "$*" in *${argument}*) echo 'the details' >&2; exit 1 ;; esac`;
-    const { cwd, run } = copyCheckout(t, { cc, 'musl-gcc': cc, node: 'true' });
+    const { cwd, run } = copyCheckout(t, { cc, 'musl-gcc': cc, node: 'echo v22.12.0' });
     run(`mkdir -p $(dirname ${TRACER_FILE}) && touch -t 200001010000 ${TRACER_FILE}`);
     const make = 'make cross-tracers= old-paths= -o dist/.bundles -o dist/.site -o dist/.page-types';
     const built = run(make);
