@@ -152,10 +152,7 @@ withRedis('workers serve the oldest sweep first, and skip one without batches', 
     [upTo(20), upTo(20)],
   );
   // A worker whose sweep is slow to queue batches looks for another, and may return to the same one.
-  t.deepEqual(
-    served.filter((id, index) => id !== served[index - 1]),
-    ['sweep-a', 'sweep-b'],
-  );
+  t.deepEqual([...new Set(served)], ['sweep-a', 'sweep-b']);
 });
 
 withRedis('a new worker takes over the batches of a lost one', async (t) => {
