@@ -2,7 +2,7 @@
 import { randomInt } from 'node:crypto';
 import { join } from 'node:path';
 import { credentials, Client as GrpcClient } from '@grpc/grpc-js';
-import { loadSync, type ServiceDefinition } from '@grpc/proto-loader';
+import { loadSync, type MethodDefinition, type ServiceDefinition } from '@grpc/proto-loader';
 import { must } from '../../../src/base/lib/assert.ts';
 import { type Answer, Client } from '../../../src/store/client/client.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
@@ -71,6 +71,39 @@ function openOrrery(nodes: readonly string[]): StoreClient {
   };
 }
 
+/** Sends Orrery's puts and gets with the very client that calls etcd. */
+export function openOverGrpc(contestant: Contestant): StoreClient {
+  const store = openStoreClient(contestant);
+  const methods = loadSync(join(repositoryRoot, 'src/store/server/grpc/store.proto'))['orrery.v1.Store'];
+  const { send, close } = openChannels(contestant.ports.map((port) => `127.0.0.1:${port}`));
+  const level = 'LINEARIZABLE';
+  return {
+    ...store,
+    put: (key, value) => send(methods['Put'], { key, value: JSON.stringify(value), level }),
+    get: (key) => send(methods['Get'], { key, level }),
+    close: () => Promise.all([close(), store.close()]),
+  };
+}
+
+/** By default, the calls go to each address in turn. */
+function openChannels(addresses: readonly string[]) {
+  const channels = addresses.map(
+    (address) => new GrpcClient(address, credentials.createInsecure(), { 'grpc.enable_http_proxy': 0 }),
+  );
+  let callCount = 0;
+  const send = <Reply>(method: MethodDefinition<object, object>, request: object, node = callCount++) =>
+    new Promise<Reply>((resolve, reject) => {
+      must(channels[node % channels.length], 'channel').makeUnaryRequest(
+        method.path,
+        method.requestSerialize,
+        method.responseDeserialize,
+        request,
+        (error, reply) => (error ? reject(error) : resolve(reply as Reply)),
+      );
+    });
+  return { send, close: async () => channels.map((channel) => channel.close()) };
+}
+
 const ETCD_SERVICES = {
   Put: 'etcdserverpb.KV',
   Range: 'etcdserverpb.KV',
@@ -85,21 +118,13 @@ function openEtcd(addresses: readonly string[]): StoreClient {
   const methods = loadSync(join(repositoryRoot, 'test/bench/live/etcd.proto'), { longs: String })[
     'Etcd'
   ] as ServiceDefinition;
-  const channels = addresses.map(
-    (address) => new GrpcClient(address, credentials.createInsecure(), { 'grpc.enable_http_proxy': 0 }),
-  );
-  let callCount = 0;
-  const call = <Reply>(method: keyof typeof ETCD_SERVICES, request: object, node = callCount++) =>
-    new Promise<Reply>((resolve, reject) => {
-      const { requestSerialize, responseDeserialize } = must(methods[method], method);
-      must(channels[node % channels.length], 'channel').makeUnaryRequest(
-        `/${ETCD_SERVICES[method]}/${method}`,
-        requestSerialize,
-        responseDeserialize,
-        request,
-        (error, reply) => (error ? reject(error) : resolve(reply as Reply)),
-      );
-    });
+  const { send, close } = openChannels(addresses);
+  const call = <Reply>(method: keyof typeof ETCD_SERVICES, request: object, node?: number) =>
+    send<Reply>(
+      { ...must(methods[method], method), path: `/${ETCD_SERVICES[method]}/${method}` },
+      request,
+      node,
+    );
   const client: StoreClient = {
     put: (key, value) => call('Put', { key, value }),
     get: (key) => call('Range', { key }),
@@ -130,7 +155,7 @@ function openEtcd(addresses: readonly string[]): StoreClient {
       const { id: lease } = await call<{ id: string }>('LeaseGrant', { ttl: 3_600 });
       return async () => call('Unlock', await call<{ key: string }>('Lock', { name, lease }, node), node);
     },
-    close: async () => channels.map((channel) => channel.close()),
+    close,
   };
   return client;
 }

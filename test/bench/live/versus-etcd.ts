@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { median } from '../measure.ts';
 import type { Contestant } from './contestant.ts';
 import type { RatePlan } from './rates.ts';
-import { openStoreClient, type StoreClient } from './store-clients.ts';
+import { openOverGrpc, openStoreClient, type StoreClient } from './store-clients.ts';
 import { drawAccounts, transfer } from './transactions.ts';
 
 /** Of one round, or of all: their medians, but the mean of the bytes, since a log grows in steps. */
@@ -29,6 +29,7 @@ type Operate = (endAt: number) => Promise<unknown>;
 interface Workload {
   readonly name: string;
   readonly clients: number;
+  readonly usesGrpc?: boolean;
   /** Operations of Orrery before it is measured: V8 optimizes a function only after many calls. */
   readonly warmUp: number;
   readonly goals: { readonly ofEtcd?: number; readonly kilobytes?: number; readonly fewestShare?: number };
@@ -38,7 +39,7 @@ interface Workload {
 const KEYS = 1_000;
 const VALUE = 'v'.repeat(100);
 
-const WORKLOADS: readonly Workload[] = [
+const SINGLE_KEYS: readonly Workload[] = [
   {
     name: 'PUT, 32 clients',
     clients: 32,
@@ -53,6 +54,11 @@ const WORKLOADS: readonly Workload[] = [
     goals: { ofEtcd: 1.45 },
     prepare: (store) => () => store.get(`key-${randomInt(KEYS)}`),
   },
+];
+
+const WORKLOADS: readonly Workload[] = [
+  ...SINGLE_KEYS,
+  ...SINGLE_KEYS.map((one) => ({ ...one, name: `${one.name}, both over gRPC`, goals: {}, usesGrpc: true })),
   {
     name: 'transfer, 6 clients, no rivals',
     clients: 6,
@@ -90,10 +96,11 @@ export async function* compareWithEtcd(
   pattern: RegExp,
 ): AsyncGenerator<EtcdComparison> {
   const sides = contestants.map((contestant) => ({ contestant, store: openStoreClient(contestant) }));
+  const overGrpc = openOverGrpc(contestants[0]);
   for (const { store } of sides)
     for (let first = 0; first < KEYS; first += 50)
       await Promise.all(Array.from({ length: 50 }, (_, index) => store.put(`key-${first + index}`, VALUE)));
-  for (const { name, goals, clients, warmUp, prepare } of WORKLOADS.filter((workload) =>
+  for (const { name, goals, clients, warmUp, usesGrpc, prepare } of WORKLOADS.filter((workload) =>
     pattern.test(workload.name),
   )) {
     const [ours, etcd]: [Figures[], Figures[]] = [[], []];
@@ -101,7 +108,9 @@ export async function* compareWithEtcd(
       for (const { contestant, store } of sides) {
         const isOurs = contestant === contestants[0];
         const loops = await Promise.all(
-          Array.from({ length: clients }, (_, client) => prepare(store, client)),
+          Array.from({ length: clients }, (_, client) =>
+            prepare(isOurs && usesGrpc ? overGrpc : store, client),
+          ),
         );
         const figures = await measure(contestant, loops, measuredMs);
         if (round >= 0) (isOurs ? ours : etcd).push(figures);
@@ -112,6 +121,7 @@ export async function* compareWithEtcd(
     yield { name, goals, ours: summarize(ours), etcd: summarize(etcd) };
   }
   for (const { store } of sides) await store.close();
+  await overGrpc.close();
 }
 
 async function measure(
