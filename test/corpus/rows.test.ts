@@ -1,10 +1,12 @@
-import { realpathSync } from 'node:fs';
+import { readFileSync, realpathSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { loadTestcase } from '../../src/runner/open/load.ts';
 import { dropSnapshots } from '../../src/runner/run/snapshots.ts';
 import { temporaryFolder } from '../cli/application.ts';
 import { needs, TRACER } from '../needs.ts';
 import { runFirstOfRow } from '../runner/search/grade/run-row.ts';
-import { writeScenario } from './stores.ts';
+import { EDITS } from './edits.ts';
+import { CORPUS_FOLDER, installStore, writeScenario } from './stores.ts';
 
 needs(TRACER, 'cc').serial('a follower is killed while it catches up, and then leads', async (t) => {
   const testcase = loadTestcase(
@@ -17,3 +19,24 @@ needs(TRACER, 'cc').serial('a follower is killed while it catches up, and then l
   dropSnapshots(testcase.build(1));
   t.regex(failures[0]?.checker ?? '', /^(register|acknowledged-writes)$/);
 });
+
+needs(TRACER, 'cc').serial(
+  'a start without a sync loses writes only if kills are promised too',
+  async (t) => {
+    const folder = realpathSync(temporaryFolder(t));
+    const source = readFileSync(join(CORPUS_FOLDER, 'pages/store.c'), 'utf8');
+    writeFileSync(join(folder, 'store.c'), EDITS.pages['no sync at the start'](source));
+    installStore('pages', folder, folder);
+    const file = writeScenario('pages', folder);
+    for (const faults of ['[kill, crash]', '[crash]']) {
+      writeFileSync(file, readFileSync(file, 'utf8').replace('[kill, crash]', faults));
+      const testcase = loadTestcase(file);
+      const { failures } = await runFirstOfRow(testcase, 'crash-all');
+      dropSnapshots(testcase.build(1));
+      t.is(
+        failures.some(({ checker }) => checker === 'acknowledged-writes'),
+        faults !== '[crash]',
+      );
+    }
+  },
+);

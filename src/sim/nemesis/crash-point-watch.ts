@@ -20,6 +20,8 @@ export class CrashPointWatch {
   readonly distinctForms = new Map<number, readonly CrashForm[]>();
   /** The latest crash at a point. */
   lastHit: CrashPoint['trigger'];
+  /** Set between the kill and the power failure of a delayed crash. The points of that start belong to the row of kills. */
+  isDelaying = false;
   /** The hosts that are shutting down. */
   stopping: readonly number[] = [];
   /** Whether a shutdown has come to its end or to an awaited point, and was not just cut short. */
@@ -62,7 +64,7 @@ export class CrashPointWatch {
 
   addPass(host: number, name: string): void {
     if (!this.hasBegun || !this.#context.limits.groups.some(({ hosts }) => hosts.includes(host))) return;
-    if (this.points.size >= MAX_LISTED_POINTS && !this.points.has(name)) return;
+    if ((this.isDelaying || this.points.size >= MAX_LISTED_POINTS) && !this.points.has(name)) return;
     const isStopping = this.stopping.includes(host);
     const point = this.points.get(name) ?? {
       name,

@@ -37,13 +37,16 @@ export function testRarity(points: readonly CrashPoint[]): (point: CrashPoint) =
   return ({ passes }) => RARITY * passes < most;
 }
 
+interface SearchState {
+  readonly kind: string;
+  readonly seed: number;
+  readonly isRecovering: boolean;
+  readonly lastHit?: CrashPoint['trigger'];
+}
+
 export function chooseNextCrash(
   points: readonly Candidate[],
-  {
-    kind,
-    seed,
-    isRecovering,
-  }: { readonly kind: string; readonly seed: number; readonly isRecovering: boolean },
+  { kind, seed, isRecovering, lastHit }: SearchState,
 ): NextCrash | undefined {
   const [rank, isRare] = [createRanking(points), testRarity(points)];
   const getDelay = ({ misses }: Candidate): number => Math.floor(misses / MAX_MISSES);
@@ -70,11 +73,23 @@ export function chooseNextCrash(
   );
   const isFree = !first || getDelay(first) > 0 || (isRecovering && rank(first) > RANKS.call);
   const due = open.filter((point) => isFree || rank(point) <= rank(first));
-  const lead = isRecovering ? due.find(({ way }) => way === 'crash' || way === 'chance') : first;
+  // These have first come when an earlier recovery was interrupted, as when a start removes what the last one left.
+  const nested = due.filter(
+    (point) =>
+      point.way === 'crash' &&
+      rank(point) <= RANKS.dangerous &&
+      points.some(({ name, isOfRecovery }) => isOfRecovery && name === point.trigger?.name),
+  );
+  const prepared = nested.find(({ trigger }) => trigger?.name === lastHit?.name);
+  const lead = isRecovering
+    ? (prepared ?? due.find(({ way }) => way === 'crash' || way === 'chance'))
+    : first;
+  if (isRecovering && !prepared && lead?.trigger && nested.includes(lead) && getDelay(lead) === 0)
+    return { form: lead.trigger.form, names: [lead.trigger.name], aims: [lead] };
   const [form] = lead ? listOpenForms(lead, kind) : [];
   if (!lead || !form) return undefined;
   const list = (...ways: readonly Candidate['way'][]): readonly Candidate[] =>
-    due.filter((point) => ways.includes(point.way) && !point.tried.includes(form));
+    due.filter((point) => ways.includes(point.way) && listOpenForms(point, kind).includes(form));
   if (isRecovering) return { form, names: listNames(list('crash', 'chance')), aims: [] };
   if (lead.way === 'shutdown') return { form, names: listNames(list('shutdown')), aims: list('shutdown') };
   if (lead.way !== 'crash')

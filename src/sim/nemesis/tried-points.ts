@@ -5,6 +5,8 @@ import { type CrashForm, DISK_STATES } from '../trace/crash-form.ts';
 
 /** A row's budget: so many kills at points, or twice as many power failures. */
 const MAX_KILLS = 40;
+/** A message in a text log names no part of its file. */
+const DATA_WRITE = /^write \w+ of /;
 
 /** The name of a point begins with its call and file. */
 export function getCall({ name }: CrashPoint): string {
@@ -21,9 +23,11 @@ export function isDangerous({ name }: CrashPoint): boolean {
 }
 
 /** The first form lets the call overtake all that is unsynced. Before a sync, it loses what that sync would store. */
-export function listOpenForms({ name, tried }: CrashPoint, kind: string): readonly CrashForm[] {
+export function listOpenForms(point: CrashPoint, kind: string): readonly CrashForm[] {
+  const { name, tried, isOfRecovery, isOfShutdown } = point;
   const first = name.startsWith('write ') ? 'newest' : name.startsWith('sync ') ? 'lost' : 'metadata';
   const forms = new Set<CrashForm>(kind === 'kill' ? [kind] : [first, 'drawn', ...DISK_STATES]);
+  if (kind !== 'kill' && DATA_WRITE.test(name) && !isOfRecovery && !isOfShutdown) forms.add('delayed');
   return [...forms].filter((form) => !tried.includes(form));
 }
 
@@ -33,13 +37,20 @@ export function isTried(point: CrashPoint): boolean {
 
 /** Returns the forms that need no crash after one in this form. A state that is not `distinct` equals the one before it. */
 export function listCoveredForms(form: CrashForm, distinct: readonly CrashForm[]): readonly CrashForm[] {
-  if (form === 'kill' || distinct.length === 0) return [form];
+  if (form === 'kill' || form === 'delayed' || distinct.length === 0) return [form];
   const all = [...DISK_STATES, 'drawn'] as const;
-  const isDrawn = form === 'drawn' && distinct.some((one) => one !== 'lost');
-  const played = isDrawn
-    ? form
-    : all.slice(0, all.indexOf(form) + 1).findLast((one) => distinct.includes(one));
+  if (distinct.every((one) => one === 'lost')) return [...all, 'delayed'];
+  const played =
+    form === 'drawn' ? form : all.slice(0, all.indexOf(form) + 1).findLast((one) => distinct.includes(one));
   return all.filter((one) => one === played || !distinct.includes(one));
+}
+
+/** Names the next sync of a written file, whichever change comes before it. */
+export function listSyncVariants(write: CrashPoint, points: readonly CrashPoint[]): readonly string[] {
+  // Only the name of a write tells the parts of a file apart.
+  const calls = points.map((point) => getCall(point).replace(DATA_WRITE, 'write '));
+  const changes = new Set(['start', ...calls.filter((call) => !call.startsWith('sync '))]);
+  return [...changes].map((change) => `${getCall(write).replace(DATA_WRITE, 'sync ')} after ${change}`);
 }
 
 /** Joins what several runs have seen. */

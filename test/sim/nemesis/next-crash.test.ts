@@ -43,7 +43,7 @@ test('a point of the recovery is reached by the crash that has first led to it',
 });
 
 test('a crash covers the states that equal another, and no distinct one but its own', (t) => {
-  t.deepEqual(listCoveredForms('drawn', ['lost']), ['lost', 'metadata', 'newest', 'drawn']);
+  t.deepEqual(listCoveredForms('drawn', ['lost']), ['lost', 'metadata', 'newest', 'drawn', 'delayed']);
   t.deepEqual(listCoveredForms('metadata', ['lost', 'newest', 'drawn']), ['lost', 'metadata']);
   t.deepEqual(listCoveredForms('drawn', ['lost', 'newest']), ['metadata', 'drawn']);
 });
@@ -51,4 +51,16 @@ test('a crash covers the states that equal another, and no distinct one but its 
 test('the budget is not spent while an unlink has had no crash', (t) => {
   const isSpent = (name) => isBudgetSpent([...new Array(40).fill(DONE), point(name)]);
   t.deepEqual([isSpent('sync a'), isSpent('unlink a')], [true, false]);
+});
+
+test('a recovery is interrupted again for an unlink that only comes after such a crash', (t) => {
+  const ofRecovery = { way: 'crash', isOfRecovery: true };
+  const trigger = { name: 'create lock after start', form: 'kill' };
+  const points = [
+    point(trigger.name, { ...ofRecovery, tried: ['kill'] }),
+    point('unlink lock after start', { ...ofRecovery, trigger }),
+  ];
+  const listAwaited = (lastHit) =>
+    chooseNextCrash(points, { kind: 'kill', seed: 1, isRecovering: true, lastHit }).names;
+  t.deepEqual([listAwaited(undefined), listAwaited(trigger)], [[trigger.name], ['unlink lock after start']]);
 });

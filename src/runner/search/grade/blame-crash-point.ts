@@ -148,7 +148,17 @@ function formatBlame(
     [...hosts].sort((a, b) => a - b),
     wording,
   );
-  return `${crash}${others.length > 0 ? `, and ${wording.names(others)} then ${others.length > 1 ? 'go' : 'goes'} down too` : ''}; ${harm}`;
+  const previous = allStops.findLast(({ tick }) => tick < act.at);
+  // The power failure of a delayed crash loses a write of the killed process, so the kill belongs to the story.
+  const kill =
+    previous?.effect === 'kill' &&
+    previous.call === 'write' &&
+    act.unsynced === 'newest' &&
+    stops[0]?.call === 'sync' &&
+    stops[0].file === previous.file
+      ? `${formatCrashAtPoint(previous, [hostNumber(previous.node, scenario.hosts.length)], wording)}, and restarts with that write unsynced; then `
+      : '';
+  return `${kill}${crash}${others.length > 0 ? `, and ${wording.names(others)} then ${others.length > 1 ? 'go' : 'goes'} down too` : ''}; ${harm}`;
 }
 
 /** Lets the hosts go down just before the heal instead. */

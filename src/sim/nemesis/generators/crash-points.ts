@@ -11,7 +11,7 @@ import type { RareEvent } from '../../trace/event.ts';
 import type { Ticks } from '../context.ts';
 import { type FaultGenerator, LONG, type Stage } from '../generator.ts';
 import { type Candidate, chooseNextCrash, countMisses, type NextCrash, testRarity } from '../next-crash.ts';
-import { isPlainWrite, isTried, listCoveredForms, listOpenForms } from '../tried-points.ts';
+import { isPlainWrite, isTried, listCoveredForms, listOpenForms, listSyncVariants } from '../tried-points.ts';
 import { keepBursting, keepWriting, readUnderLeader } from './crash-requests.ts';
 
 /** Small stores often compact their logs after a hundred entries. After so many writes without any news, the script ends. */
@@ -189,11 +189,12 @@ class CrashPointSearch {
     while (this.#hasTime) {
       if (news !== countNews()) [news, since] = [countNews(), context.writtenKeys.length];
       if (context.writtenKeys.length > since + PATIENT_WRITES) return;
-      const { isRecovering } = crashPoints;
+      const { isRecovering, lastHit } = crashPoints;
       const next = chooseNextCrash(this.#listCandidates(), {
         kind: this.#round.kind,
         seed: context.scenario.seed,
         isRecovering,
+        lastHit,
       });
       if (next === undefined) {
         yield* context.wait(context.tick + SHORT_STEP_TICKS);
@@ -202,8 +203,25 @@ class CrashPointSearch {
       const isHit = yield* next.aims[0]?.way === 'shutdown'
         ? this.#shutDown(next)
         : this.#crashAt(next.names, next.form);
+      if (isHit && next.form === 'delayed') yield* this.#cutPowerBeforeSync();
+      if (isRecovering && !isHit) continue;
       for (const aim of next.aims) this.#misses.set(toMissKey(aim), aim.misses + countMisses(aim, isHit));
     }
+  }
+
+  /** Ends a delayed crash. The power fails just before the file is synced after all, or else once the hosts serve again. */
+  *#cutPowerBeforeSync(): Ticks {
+    const { context, nemesis, crashPoints } = this.#stage;
+    const write = must(crashPoints.points.get(crashPoints.lastHit?.name ?? ''), 'the point of the kill');
+    const names = listSyncVariants(write, [...crashPoints.points.values()]);
+    let isHit = false;
+    crashPoints.isDelaying = true;
+    while (!isHit && crashPoints.isRecovering && context.tick < this.#lastTick)
+      isHit = yield* this.#crashAt(names, 'newest');
+    crashPoints.isDelaying = false;
+    if (isHit) return;
+    if (crashPoints.isRecovering) write.tried = write.tried.filter((form) => form !== 'delayed');
+    else nemesis.inject({ kind: 'crash', loses: 'all' }, this.#victims, context.tick + DOWN_TICKS);
   }
 
   /** A crash at the first pass of a point counts only if the point has not come again. */
@@ -288,9 +306,10 @@ class CrashPointSearch {
       downTicks: DOWN_TICKS,
       ...(lagTicks > 0 && { lagTicks }),
     };
+    const isKill = form === 'kill' || form === 'delayed';
     const effect = {
-      effect: form === 'kill' ? form : 'crash',
-      ...(form !== 'kill' && form !== 'drawn' && { unsynced: form }),
+      effect: isKill ? 'kill' : 'crash',
+      ...(!isKill && form !== 'drawn' && { unsynced: form }),
     } as const;
     const [act] =
       numbers.length > 0 && names.length > 0
@@ -308,18 +327,20 @@ class CrashPointSearch {
     };
     do yield;
     while (countStops() === 0 && context.tick < until);
-    const point = points.find((one) => one.name === name);
-    if (act && !point) nemesis.log.idle.add(act);
-    if (!act || !point) return false;
+    const reached = names.find((one) => one === name);
+    if (act && !reached) nemesis.log.idle.add(act);
+    if (!act || !reached) return false;
     // The saved act waits longer, since shrinking moves the point. It still ends before the heal.
     nemesis.log.replace(act, {
       ...act,
-      ...{ points: [point.name], until: Math.min(this.#lastTick, at + LONG * limits.failoverTicks) },
+      ...{ points: [reached], until: Math.min(this.#lastTick, at + LONG * limits.failoverTicks) },
     });
     yield* context.wait(this.#round.until, () => countStops() > 0 && context.events.some(isEnd));
-    const holders = numbers.filter((host) => crashPoints.passes.get(point.name)?.counts.has(host));
+    const holders = numbers.filter((host) => crashPoints.passes.get(reached)?.counts.has(host));
     const hasStoppedAll = holders.every((host) => this.stopped.has(host));
-    this.#countCrash(point, form, hasStoppedAll, wasPassed.has(point.name));
+    const point = crashPoints.points.get(reached);
+    if (point && !crashPoints.isDelaying)
+      this.#countCrash(point, form, hasStoppedAll, wasPassed.has(reached));
     nemesis.record(this.#round, numbers, context.tick + 1);
     const others = lagTicks > 0 ? numbers.filter((host) => !this.stopped.has(host)) : [];
     this.stopped.clear();
@@ -330,7 +351,7 @@ class CrashPointSearch {
   }
 
   #countCrash(point: CrashPoint, form: CrashForm, hasStoppedAll: boolean, wasPassed: boolean): void {
-    const { nemesis, crashPoints } = this.#stage;
+    const { context, nemesis, crashPoints } = this.#stage;
     point.hasStoppedAll ||= hasStoppedAll;
     // A host may have been starting alone, or may have passed the point just before it was awaited.
     const mayStopAll = point.isOfRecovery
@@ -343,7 +364,8 @@ class CrashPointSearch {
     if (!wasPassed) crashPoints.passes.delete(point.name);
     const distinct = [...this.stopped].flatMap((host) => crashPoints.distinctForms.get(host) ?? []);
     point.crashCount += 1;
-    point.tried = [...new Set([...point.tried, ...listCoveredForms(form, distinct)])];
+    const barred = form === 'kill' || context.limits.scripts?.row?.hasKills ? [] : (['delayed'] as const);
+    point.tried = [...new Set([...point.tried, ...listCoveredForms(form, distinct), ...barred])];
     crashPoints.lastHit = { name: point.name, form };
     this.crashCount += 1;
   }

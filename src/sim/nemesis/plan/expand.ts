@@ -56,6 +56,7 @@ export function withRounds(file: ScenarioFile, choice?: RoundChoice): ScenarioFi
   const isSetUp = ({ entryKind, at = 0 }: FaultEntry): boolean =>
     entryKind === 'operation' &&
     file.faults.every((other) => other.entryKind === 'operation' || at < (other.at ?? 0));
+  const hasKills = listRoundKinds(file, swarm, describeCluster(file, swarm)).includes('kill');
   return {
     ...file,
     swarm: {
@@ -69,7 +70,7 @@ export function withRounds(file: ScenarioFile, choice?: RoundChoice): ScenarioFi
     fieldsInFile: [...file.fieldsInFile, 'swarm.faults', 'swarm.majority'],
     faults: file.faults.filter(isSetUp),
     expandRounds: (...values) =>
-      expandRounds(...values, plan && { ...plan, hasShutdowns: hasShutdowns(file) }),
+      expandRounds(...values, plan && { ...plan, hasShutdowns: hasShutdowns(file), hasKills }),
   };
 }
 

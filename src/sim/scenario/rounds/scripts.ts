@@ -21,6 +21,8 @@ export interface RowRun {
   readonly crashPoints?: readonly CrashPoint[] | undefined;
   /** Whether the scenario ever asks a server to shut down. */
   readonly hasShutdowns?: boolean;
+  /** Whether the scenario promises to survive kills. */
+  readonly hasKills?: boolean;
 }
 
 export interface Fault {
