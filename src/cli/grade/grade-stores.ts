@@ -59,6 +59,7 @@ export async function printStoreGrades(
     if (said.get(subject) !== state) announce(sanitize(`  ${line}`));
     said.set(subject, state);
   };
+  const firstSeeds = new Map<string, number>();
   let grid: readonly string[] = [];
   const showProgress = (text: string): void => {
     const startMs = performance.now();
@@ -75,6 +76,7 @@ export async function printStoreGrades(
     onStart: (name, { scenario, rows }, earlierCauses) => {
       announced.clear();
       said.clear();
+      firstSeeds.set(name, scenario.seed);
       grid = [];
       terminal.print([
         formatHeadline(name, scenario.title, scenario.seed, paint),
@@ -129,7 +131,9 @@ export async function printStoreGrades(
   };
   const { report, page } = await terminal.attend(() => gradeStores(stores, search), LOG_INTERVAL_MS);
   terminal.printResult(
-    formatGradeReport(report, page, paint, (table) => formatCheck(table, options)),
+    formatGradeReport(report, page, paint, (table) =>
+      formatCheck(table, { ...options, firstSeed: firstSeeds.get(table.name) }),
+    ),
     format === 'csv' ? formatGradeCsv(report) : formatJson(report),
   );
   terminal.warnOfAcceptedKeys();
