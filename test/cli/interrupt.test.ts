@@ -9,6 +9,14 @@ import { application } from './application.ts';
 
 const SERVER = `let count = 0;
   require('node:http').createServer((_, response) => response.end(String(++count))).listen(80);`;
+const STORE = `const values = {};
+  require('node:net').createServer((client) => client.on('error', () => {}).on('data', (line) => {
+    const [key, value] = String(line).trim().split(' ');
+    if (value) values[key] = value;
+    client.write((value ? 'OK' : (values[key] ?? 'not found')) + '\\n');
+  })).listen(80);`;
+const CLIENTS = `clients: { user: { command: "curl -s -X POST 'http://app/[1-20]'" } }`;
+const ROUNDS = `workload: { tcp: { put: '{key} {value}', read: '{key}' } }\nswarm: { rounds: 6 }`;
 
 function listProcessesWith(text: string): readonly string[] {
   return readdirSync('/proc').filter((pid) =>
@@ -16,11 +24,16 @@ function listProcessesWith(text: string): readonly string[] {
   );
 }
 
-for (const [line, signal, status] of [
+for (const [line, signal, status, isStore] of [
   ['sweep --seeds 80000 --workers 1', 'SIGINT', 2],
   ['explore --workers 1', 'SIGINT', 2],
   ['race --workers 1', 'SIGINT', 2],
   ['run', 'SIGINT', null],
+  ['grade --workers 1', 'SIGINT', 2, true],
+  ['grade --workers 1', 'SIGKILL', null, true],
+  ['shrink', 'SIGINT', null, true],
+  ['explain', 'SIGINT', null, true],
+  ['verify', 'SIGINT', null, true],
   ['sweep --seeds 80000 --workers 1', 'SIGKILL', null],
 ] as const)
   needs(TRACER, 'curl').serial(
@@ -28,9 +41,9 @@ for (const [line, signal, status] of [
     async (t) => {
       const mark = `interrupted-${process.pid}`;
       const cwd = writeProject(t, {
-        'app.cjs': SERVER,
+        'app.cjs': isStore ? STORE : SERVER,
         'orrery.yaml': `services: { app: { command: node app.cjs, port: 80, env: { TRACED: ${mark} } } }
-clients: { user: { command: "curl -s -X POST 'http://app/[1-20]'" } }`,
+${isStore ? ROUNDS : CLIENTS}`,
       });
       const env = { ...process.env, MARK: mark };
       const child = spawn(application, [...line.split(' '), 'orrery.yaml'], { cwd, env, detached: true });
