@@ -4,6 +4,7 @@ import type { CrashPoint } from '../scenario/rounds/scripts.ts';
 import type { CrashForm } from '../trace/crash-form.ts';
 import type { Context } from './context.ts';
 import type { Nemesis } from './nemesis.ts';
+import { getFile } from './tried-points.ts';
 
 /** For a program whose names of files defeat the masking. */
 const MAX_LISTED_POINTS = 1000;
@@ -18,8 +19,8 @@ export class CrashPointWatch {
   readonly isContinued: boolean;
   /** For each host, the forms of its latest power failure that would have left different disks. */
   readonly distinctForms = new Map<number, readonly CrashForm[]>();
-  /** The latest crash at a point. */
-  lastHit: CrashPoint['trigger'];
+  /** The latest crash at a point under load, and those that have interrupted its recovery. */
+  hits: readonly NonNullable<CrashPoint['trigger']>[] = [];
   /** Set between the kill and the power failure of a delayed crash. The points of that start belong to the row of kills. */
   isDelaying = false;
   /** The hosts that are shutting down. */
@@ -72,7 +73,8 @@ export class CrashPointWatch {
       isOfRecovery: !isStopping,
       isOfShutdown: isStopping,
       crashCount: 0,
-      trigger: this.lastHit,
+      // What one crash has left in a file may outlast the next.
+      trigger: this.hits.findLast((hit) => getFile(hit) === getFile({ name })) ?? this.hits.at(-1),
       tried: [],
       hasStoppedAll: false,
     };

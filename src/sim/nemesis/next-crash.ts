@@ -73,18 +73,14 @@ export function chooseNextCrash(
   );
   const isFree = !first || getDelay(first) > 0 || (isRecovering && rank(first) > RANKS.call);
   const due = open.filter((point) => isFree || rank(point) <= rank(first));
-  // These have first come when an earlier recovery was interrupted, as when a start removes what the last one left.
-  const nested = due.filter(
-    (point) =>
-      point.way === 'crash' &&
-      rank(point) <= RANKS.dangerous &&
-      points.some(({ name, isOfRecovery }) => isOfRecovery && name === point.trigger?.name),
-  );
-  const prepared = nested.find(({ trigger }) => trigger?.name === lastHit?.name);
-  const lead = isRecovering
-    ? (prepared ?? due.find(({ way }) => way === 'crash' || way === 'chance'))
-    : first;
-  if (isRecovering && !prepared && lead?.trigger && nested.includes(lead) && getDelay(lead) === 0)
+  const lead = isRecovering ? chooseInRecovery(due, points, lastHit) : first;
+  if (
+    isRecovering &&
+    lead?.trigger &&
+    lead.trigger.name !== lastHit?.name &&
+    isNested(lead, points) &&
+    getDelay(lead) === 0
+  )
     return { form: lead.trigger.form, names: [lead.trigger.name], aims: [lead] };
   const [form] = lead ? listOpenForms(lead, kind) : [];
   if (!lead || !form) return undefined;
@@ -102,6 +98,31 @@ export function chooseNextCrash(
   return trigger
     ? { form: trigger.form, names: [trigger.name], aims }
     : { form, names: listNames(points.filter((point) => !isRare(point))), aims };
+}
+
+/** All awaited points share one form, so a point that few starts pass must not decide it for the others. */
+function chooseInRecovery(
+  due: readonly Candidate[],
+  points: readonly Candidate[],
+  lastHit: CrashPoint['trigger'],
+): Candidate | undefined {
+  const isRare = testRarity(points.filter(({ way }) => way === 'crash'));
+  const possible = due.filter(({ way }) => way === 'crash' || way === 'chance');
+  const isPrepared = ({ trigger }: Candidate): boolean =>
+    trigger !== undefined && trigger.name === lastHit?.name;
+  return (
+    possible.find((point) => isNested(point, points) && isPrepared(point)) ??
+    possible.find((point) => isNested(point, points) || isPrepared(point) || !isRare(point)) ??
+    possible[0]
+  );
+}
+
+/** Whether it is an untried dangerous point that has first come after an interrupted recovery, such as the removal of a leftover. */
+function isNested(point: Candidate, points: readonly Candidate[]): boolean {
+  const trigger = points.find(({ name }) => name === point.trigger?.name);
+  return (
+    point.way === 'crash' && isDangerous(point) && point.tried.length === 0 && trigger?.isOfRecovery === true
+  );
 }
 
 /** What an attempt adds to the misses of an aim. A point of the recovery needs time for its trigger, but few such crashes. */

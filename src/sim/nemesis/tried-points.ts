@@ -9,8 +9,12 @@ const MAX_KILLS = 40;
 const DATA_WRITE = /^write \w+ of /;
 
 /** The name of a point begins with its call and file. */
-export function getCall({ name }: CrashPoint): string {
+export function getCall({ name }: Pick<CrashPoint, 'name'>): string {
   return name.split(' after ')[0] ?? name;
+}
+
+export function getFile(point: Pick<CrashPoint, 'name'>): string | undefined {
+  return getCall(point).split(' ').at(-1);
 }
 
 export function isPlainWrite({ name }: CrashPoint): boolean {
@@ -43,14 +47,6 @@ export function listCoveredForms(form: CrashForm, distinct: readonly CrashForm[]
   const played =
     form === 'drawn' ? form : all.slice(0, all.indexOf(form) + 1).findLast((one) => distinct.includes(one));
   return all.filter((one) => one === played || !distinct.includes(one));
-}
-
-/** Names the next sync of a written file, whichever change comes before it. */
-export function listSyncVariants(write: CrashPoint, points: readonly CrashPoint[]): readonly string[] {
-  // Only the name of a write tells the parts of a file apart.
-  const calls = points.map((point) => getCall(point).replace(DATA_WRITE, 'write '));
-  const changes = new Set(['start', ...calls.filter((call) => !call.startsWith('sync '))]);
-  return [...changes].map((change) => `${getCall(write).replace(DATA_WRITE, 'sync ')} after ${change}`);
 }
 
 /** Joins what several runs have seen. */

@@ -64,10 +64,18 @@ export function examineCrashes(
     .find((one) => stop && isStopOf(one, stop));
   if (act && diagnosis.id === 'removed' && isFirstSinceWritten(run, witness, act, stops))
     return { diagnosis: withCrashPoint(diagnosis, formatBlame(scenario, act, stops, witness)) };
+  // The crashes before a write have seldom lost it.
+  const next = stops.find(({ tick }) => tick >= (witness.events[0]?.tick ?? 0));
   const saved = { seed: scenario.seed, expectations: scenario.expectations, schedule: toSchedule(scenario) };
   return {
     diagnosis,
-    crashes: { ...saved, checker, witness: { ...witness, events: [] }, stops, suspectTick },
+    crashes: {
+      ...saved,
+      checker,
+      witness: { ...witness, events: [] },
+      stops,
+      suspectTick: suspectTick ?? next?.tick,
+    },
   };
 }
 
@@ -137,28 +145,24 @@ function formatBlame(
   // Later crashes may change the count, and the reader sees only the whole run.
   const { lostCount } = witness;
   const scope = lostCount === confirmed?.lostCount ? '' : ' in all';
-  const hosts = new Set(stops.map(({ node }) => hostNumber(node, scenario.hosts.length)));
+  const listHosts = (some: typeof stops): readonly number[] =>
+    [...new Set(some.map(({ node }) => hostNumber(node, scenario.hosts.length)))].sort((a, b) => a - b);
   const harm = lostCount
     ? `${formatCount(lostCount, 'acknowledged write is', 'acknowledged writes are')} lost${scope}`
     : (witness.summary ?? witness.kind);
   const wording = createWording(scenario);
-  const others = act.hosts.kind === 'numbers' ? act.hosts.numbers.filter((host) => !hosts.has(host)) : [];
-  const crash = formatCrashAtPoint(
-    must(stops[0], 'a stop'),
-    [...hosts].sort((a, b) => a - b),
-    wording,
+  const others =
+    act.hosts.kind === 'numbers' ? act.hosts.numbers.filter((host) => !listHosts(stops).includes(host)) : [];
+  const formatStops = (some: typeof stops): string =>
+    formatCrashAtPoint(must(some[0], 'a stop'), listHosts(some), wording);
+  // The power failure of a delayed crash loses a write of the killed process, so that kill belongs to the story.
+  const previous = scenario.acts.findLast(
+    ({ kind, at }) => at < act.at && kind !== 'request' && kind !== 'burst',
   );
-  const previous = allStops.findLast(({ tick }) => tick < act.at);
-  // The power failure of a delayed crash loses a write of the killed process, so the kill belongs to the story.
-  const kill =
-    previous?.effect === 'kill' &&
-    previous.call === 'write' &&
-    act.unsynced === 'newest' &&
-    stops[0]?.call === 'sync' &&
-    stops[0].file === previous.file
-      ? `${formatCrashAtPoint(previous, [hostNumber(previous.node, scenario.hosts.length)], wording)}, and restarts with that write unsynced; then `
-      : '';
-  return `${kill}${crash}${others.length > 0 ? `, and ${wording.names(others)} then ${others.length > 1 ? 'go' : 'goes'} down too` : ''}; ${harm}`;
+  const isDelayed = previous?.kind === 'crash-at' && previous.effect === 'kill' && act.unsynced === 'newest';
+  const kills = isDelayed ? allStops.filter((stop) => isStopOf(previous, stop)) : [];
+  const kill = kills.length > 0 ? `${formatStops(kills)}; after the restart, ` : '';
+  return `${kill}${formatStops(stops)}${others.length > 0 ? `, and ${wording.names(others)} then ${others.length > 1 ? 'go' : 'goes'} down too` : ''}; ${harm}`;
 }
 
 /** Lets the hosts go down just before the heal instead. */

@@ -18,6 +18,8 @@ export class DiskLog {
   readonly saved: readonly unknown[];
   /** Returns the entries that still reach the disk when the power fails. */
   onPowerFailure: (unsynced?: DiskState) => readonly unknown[] = () => [];
+  /** When the host's service last started. What an earlier process has written is never the `newest` write. */
+  startTick = 0;
   /** The share of real files that is to be corrupted before a program sees them. */
   rot: Ratio | undefined;
   readonly #disk: HostDisk;

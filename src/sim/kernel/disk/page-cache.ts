@@ -93,7 +93,8 @@ export class PageCache<C extends Change> {
     );
     const [changes, journaled] = [this.#disk.isStalled ? [] : inOrder(pending), new Set(inOrder(committed))];
     observer?.onPowerFailure?.(host, listDistinctForms(changes, journaled));
-    const writes = changes.filter((change): change is C & Write => change.kind === 'write');
+    const inherited = new Set(inOrder(pending.filter(({ tick }) => tick < this.#disk.startTick)));
+    const writes = changes.filter((one): one is C & Write => one.kind === 'write' && !inherited.has(one));
     const newest = writes.find((write) => write === lastWrite) ?? writes.at(-1);
     const chosen = unsynced
       ? listSurvivors(changes, unsynced, newest)

@@ -11,7 +11,7 @@ import type { RareEvent } from '../../trace/event.ts';
 import type { Ticks } from '../context.ts';
 import { type FaultGenerator, LONG, type Stage } from '../generator.ts';
 import { type Candidate, chooseNextCrash, countMisses, type NextCrash, testRarity } from '../next-crash.ts';
-import { isPlainWrite, isTried, listCoveredForms, listOpenForms, listSyncVariants } from '../tried-points.ts';
+import { getFile, isPlainWrite, isTried, listCoveredForms, listOpenForms } from '../tried-points.ts';
 import { keepBursting, keepWriting, readUnderLeader } from './crash-requests.ts';
 
 /** Small stores often compact their logs after a hundred entries. After so many writes without any news, the script ends. */
@@ -189,12 +189,12 @@ class CrashPointSearch {
     while (this.#hasTime) {
       if (news !== countNews()) [news, since] = [countNews(), context.writtenKeys.length];
       if (context.writtenKeys.length > since + PATIENT_WRITES) return;
-      const { isRecovering, lastHit } = crashPoints;
+      const { isRecovering, hits } = crashPoints;
       const next = chooseNextCrash(this.#listCandidates(), {
         kind: this.#round.kind,
         seed: context.scenario.seed,
         isRecovering,
-        lastHit,
+        lastHit: hits.at(-1),
       });
       if (next === undefined) {
         yield* context.wait(context.tick + SHORT_STEP_TICKS);
@@ -209,19 +209,18 @@ class CrashPointSearch {
     }
   }
 
-  /** Ends a delayed crash. The power fails just before the file is synced after all, or else once the hosts serve again. */
+  /** Ends a delayed crash. The power fails just before the file is synced after all, or at any point once the hosts serve. */
   *#cutPowerBeforeSync(): Ticks {
-    const { context, nemesis, crashPoints } = this.#stage;
-    const write = must(crashPoints.points.get(crashPoints.lastHit?.name ?? ''), 'the point of the kill');
-    const names = listSyncVariants(write, [...crashPoints.points.values()]);
+    const { context, crashPoints } = this.#stage;
+    const write = must(crashPoints.points.get(crashPoints.hits.at(-1)?.name ?? ''), 'the point of the kill');
     let isHit = false;
     crashPoints.isDelaying = true;
-    while (!isHit && crashPoints.isRecovering && context.tick < this.#lastTick)
-      isHit = yield* this.#crashAt(names, 'newest');
+    while (!isHit && context.tick < this.#lastTick) {
+      const others = crashPoints.isRecovering ? [] : crashPoints.points.keys();
+      isHit = yield* this.#crashAt([`sync ${getFile(write)}`, ...others], 'newest');
+    }
     crashPoints.isDelaying = false;
-    if (isHit) return;
-    if (crashPoints.isRecovering) write.tried = write.tried.filter((form) => form !== 'delayed');
-    else nemesis.inject({ kind: 'crash', loses: 'all' }, this.#victims, context.tick + DOWN_TICKS);
+    if (!isHit) write.tried = write.tried.filter((form) => form !== 'delayed');
   }
 
   /** A crash at the first pass of a point counts only if the point has not come again. */
@@ -294,6 +293,7 @@ class CrashPointSearch {
     // Hosts that return alone can elect one of their own, and so spread a loss that the others would have repaired.
     const mayLag =
       numbers.length > 1 &&
+      !crashPoints.isDelaying &&
       points[0]?.crashCount === 0 &&
       until + waitTicks + limits.failoverTicks < this.#lastTick;
     const lagTicks =
@@ -366,7 +366,7 @@ class CrashPointSearch {
     point.crashCount += 1;
     const barred = form === 'kill' || context.limits.scripts?.row?.hasKills ? [] : (['delayed'] as const);
     point.tried = [...new Set([...point.tried, ...listCoveredForms(form, distinct), ...barred])];
-    crashPoints.lastHit = { name: point.name, form };
+    crashPoints.hits = [...(point.isOfRecovery ? crashPoints.hits : []), { name: point.name, form }];
     this.crashCount += 1;
   }
 

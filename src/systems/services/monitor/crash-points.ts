@@ -58,6 +58,7 @@ export class CrashPoints {
   watch(kernel: Kernel, process: KernelProcess): ProcessPoints {
     const { host, observer } = kernel;
     const { startup } = this.#hosts.world.hosting;
+    kernel.disk.startTick = kernel.now;
     let lastChange: FileStep | undefined;
     let halt: (() => void) | undefined;
     return {
@@ -74,8 +75,9 @@ export class CrashPoints {
         observer?.onCrashPoint?.(host, point, call === 'sync' ? 'sync' : 'change');
         if (!crash) return false;
         this.#unreached.get(crash.act)?.add(point);
-        const name = crash.points.includes(point) ? point : this.#names.format(step, previous, 'general');
-        if (!crash.points.includes(name)) return false;
+        const names = [point, this.#names.format(step, previous, 'general')];
+        const name = names.find((one) => crash.points.includes(one));
+        if (name === undefined) return false;
         if (observer?.breakpoint?.host === host) observer.breakpoint.onHalt?.(kernel.now, step.readStack?.());
         halt = () => this.#halt(crash, host, process, step, name);
         return true;

@@ -24,6 +24,7 @@ export class PointNames {
   /**
    * Messages come between any two changes, so they neither have a previous change nor count as one. Only the point of a
    * write has the parts of files in its name. Its `general` name lacks them, and so stands for a write to any part.
+   * That of a sync lacks the previous change.
    */
   format(step: FileStep, previous: FileStep | undefined, detail: 'exact' | 'general' = 'exact'): string {
     const formatCall = ({ call, path, target, folder, part }: FileStep): string => {
@@ -32,7 +33,8 @@ export class PointNames {
       return `${verb} ${place}${this.formatPath(path, folder)}${target ? ` to ${this.formatPath(target, folder)}` : ''}`;
     };
     const call = formatCall(step);
-    return step.call === 'print' ? call : `${call} after ${previous ? formatCall(previous) : 'start'}`;
+    if (step.call === 'print' || (step.call === 'sync' && detail === 'general')) return call;
+    return `${call} after ${previous ? formatCall(previous) : 'start'}`;
   }
 
   formatPath(absolute: string, folder: string): string {

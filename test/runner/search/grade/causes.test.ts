@@ -65,7 +65,7 @@ test.serial(
 test.serial(
   'the printed command checks one fix, stops at the bug, and keeps the other findings',
   async (t) => {
-    const { folder, write, run, readTable } = createProject(t, LOG_STORE, 'crash');
+    const { folder, write, run, readTable } = createProject(t, LOG_STORE, 'crash', 'seed: 3');
     const path = 'out/grade/a/findings.json';
     const readFindings = () => JSON.parse(readFileSync(join(folder, path), 'utf8'));
     const said = await run('grade a.yaml --fail-fast');
@@ -89,7 +89,7 @@ test.serial(
       /still there in .* could not be checked: other.* status 1/,
     );
     write('store.js', LOG_STORE.replace('process.env.SYNC', 'true'));
-    const [, command] = /check a fix of \(1\): .*?(grade .* --rows crash-all)/.exec(said);
+    const [, command] = /check a fix of \(1\): .*?(grade .* --from 3 --rows crash-all)/.exec(said);
     t.regex(await run(command), /not seen in \d runs: a write.* status 0/);
     t.deepEqual(readFindings().stores[0].failures, [{ ...other, ofOtherRelease: true }]);
   },
@@ -186,4 +186,33 @@ test.serial('a new bug in the same row does not overwrite the faults of an open 
   write('store.js', `${LOG_STORE} fs.writeFileSync('lock', '', { flag: 'wx', flush: true });`);
   t.regex(await run('grade a.yaml --seeds 1 --rows crash-all'), /could not be checked: a write/);
   t.is(readFileSync(path, 'utf8'), saved);
+});
+
+test.serial('a start that trusts an unsynced copy is blamed on the kill and the power failure', async (t) => {
+  const store = `const fs = require('node:fs'), values = {};
+const [log, copy] = ['log', 'copy'].map((name) => fs.openSync(name, 'a+'));
+const [logged, copied] = ['log', 'copy'].map((name) => fs.readFileSync(name, 'utf8'));
+for (const [, key, value] of (copied + logged).matchAll(/(\\w+) (\\w+)\\n/g)) values[key] = value;
+const empty = () => (fs.ftruncateSync(log), fs.fsyncSync(log));
+if (copied.endsWith(logged)) empty();
+fs.fsyncSync(copy);
+require('node:net').createServer((client) => client.on('error', () => {}).on('data', (line) => {
+  const [key, value] = String(line).trim().split(' ');
+  if (value) {
+    if (fs.fstatSync(log).size > 99) fs.writeSync(copy, fs.readFileSync('log')), fs.fsyncSync(copy), empty();
+    fs.writeSync(log, ' ' + key + ' ' + value + '\\n'), fs.fsyncSync(log), (values[key] = value);
+  }
+  client.write((value ? 'OK' : (values[key] ?? 'not found')) + '\\n');
+})).listen(80);`;
+  const { write, run } = createProject(t, store, 'kill, crash');
+  write(
+    'a.yaml',
+    `services: { db: { file: store.js, port: 80 } }
+workload: { tcp: { put: '{key} {value}', read: '{key}' } }
+swarm: { rounds: 1, failover: 300, faults: [kill, crash] }`,
+  );
+  t.regex(
+    await run('grade a.yaml --seeds 1 --rows crash-all'),
+    /is killed just after it has written to `copy`; after the restart, db1 loses power.* status 1/,
+  );
 });
