@@ -1,9 +1,10 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, readlinkSync, realpathSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { attempt } from '../../src/base/lib/attempt.ts';
 import { needs, TRACER } from '../needs.ts';
+import { freePorts } from '../store/server/running.ts';
 import { writeProject } from '../systems/compose/project.ts';
 import { application } from './application.ts';
 
@@ -62,3 +63,41 @@ ${isStore ? ROUNDS : CLIENTS}`,
       t.deepEqual(listProcessesWith(mark), []);
     },
   );
+
+for (const [line, text, status] of [
+  ['cluster --nodes 1 --port PORT', 'ready', 0],
+  ['torture kill.yaml --time 10m', 'crash', 2],
+  ['init', 'Starting a draft', null],
+] as const)
+  for (const signal of ['SIGINT', 'SIGKILL'])
+    needs(TRACER).serial(`${signal} to the process group of ${line} leaves no process`, async (t) => {
+      const cwd = realpathSync(
+        writeProject(t, {
+          'package.json': '{ "scripts": { "start": "node app.cjs" } }',
+          'app.cjs': `while (true); ${SERVER}`,
+          'kill.yaml': `title: A node is down
+profile: lan
+cluster: { nodes: 3 }
+workload: { kind: registers, clients: 1, think: 100 }
+faults: [{ at: 100, crash: n1, until: 9000 }]
+heal: 10000
+expect: { convergence: holds }`,
+        }),
+      );
+      const listOwn = () =>
+        readdirSync('/proc').filter((pid) => attempt(() => readlinkSync(`/proc/${pid}/cwd`)) === cwd);
+      const words = line.replace('PORT', String(await freePorts(2))).split(' ');
+      const child = spawn(application, words, { cwd, detached: true });
+      const closed = once(child, 'close');
+      let output = '';
+      for (const stream of [child.stdout, child.stderr])
+        stream.on('data', (part) => {
+          output += part;
+        });
+      while (child.exitCode === null && !(output.includes(text) && listOwn().length > 1)) await sleep(50);
+      t.is(child.exitCode, null, output);
+      process.kill(-Number(child.pid), signal);
+      t.is((await closed)[0], signal === 'SIGINT' ? status : null, output);
+      for (let tries = 0; listOwn().length > 0 && tries < 600; tries += 1) await sleep(50);
+      t.deepEqual(listOwn(), []);
+    });
