@@ -1,6 +1,5 @@
 /** Real servers get a workload, lose power and restart, and a seed repeats that for any user on a busy machine. */
-import { spawn } from 'node:child_process';
-import { copyFileSync } from 'node:fs';
+import { execFileSync, spawn } from 'node:child_process';
 import { delimiter, join } from 'node:path';
 import test, { type ExecutionContext } from 'ava';
 import { prepareTestcase } from '../../../../src/runner/open/load.ts';
@@ -93,7 +92,8 @@ tracedSerially(
       expect: { broadcast: 'holds' },
     });
     const { met, digest } = await repeat(t, (folder) => {
-      copyFileSync(join(built, 'node'), join(folder, 'node'));
+      // A child of another test could inherit our descriptor of the copy, and Linux would then refuse to run it.
+      execFileSync('cp', [join(built, 'node'), folder]);
       const { judged, digest } = runAndJudge(
         prepareTestcase({ file: join(folder, 'run.json'), text }).build(1),
       );
