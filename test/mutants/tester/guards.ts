@@ -16,7 +16,7 @@ const CHECKERS = [
 ];
 const CELLS = list(
   'runner/search/grade',
-  'cells cause-rules count-refusals retry survived verdicts run-order advice report',
+  'cells cause-rules count-refusals earlier-cause survived verdicts run-order advice report',
 );
 const RUNS = list('runner/search/grade', 'graded-run.services standbys.services diagnose.services');
 const FAULTS = [...list('sim/nemesis', 'scripts mixed-rounds'), ...list('runner/search/grade', 'row-faults')];
