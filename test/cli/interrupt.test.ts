@@ -25,6 +25,24 @@ function listProcessesWith(text: string): readonly string[] {
   );
 }
 
+/** Signals the process group of a running command, and asserts that all its processes end. */
+async function interrupt(t, line, signal, { isDue, listOwn, ...options }) {
+  const child = spawn(application, line.split(' '), { ...options, detached: true });
+  const closed = once(child, 'close');
+  let output = '';
+  for (const stream of [child.stdout, child.stderr])
+    stream.on('data', (text) => {
+      output += text;
+    });
+  while (child.exitCode === null && !isDue(output)) await sleep(10);
+  t.is(child.exitCode, null, output);
+  process.kill(-Number(child.pid), signal);
+  const [status] = await closed;
+  for (let tries = 0; listOwn().length > 0 && tries < 600; tries += 1) await sleep(50);
+  t.deepEqual(listOwn(), []);
+  return { status, output };
+}
+
 for (const [line, signal, status, isStore] of [
   ['sweep --seeds 80000 --workers 1', 'SIGINT', 2],
   ['explore --workers 1', 'SIGINT', 2],
@@ -46,21 +64,14 @@ for (const [line, signal, status, isStore] of [
         'orrery.yaml': `services: { app: { command: node app.cjs, port: 80, env: { TRACED: ${mark} } } }
 ${isStore ? ROUNDS : CLIENTS}`,
       });
-      const env = { ...process.env, MARK: mark };
-      const child = spawn(application, [...line.split(' '), 'orrery.yaml'], { cwd, env, detached: true });
-      const closed = once(child, 'close');
-      let output = '';
-      for (const stream of [child.stdout, child.stderr])
-        stream.on('data', (text) => {
-          output += text;
-        });
-      while (child.exitCode === null && listProcessesWith(`TRACED=${mark}`).length === 0) await sleep(10);
-      t.is(child.exitCode, null, output);
-      process.kill(-Number(child.pid), signal);
-      t.is((await closed)[0], status, output);
-      t.notRegex(output, /tracer|bug in Orrery/);
-      for (let tries = 0; listProcessesWith(mark).length > 0 && tries < 600; tries += 1) await sleep(50);
-      t.deepEqual(listProcessesWith(mark), []);
+      const result = await interrupt(t, `${line} orrery.yaml`, signal, {
+        cwd,
+        env: { ...process.env, MARK: mark },
+        isDue: () => listProcessesWith(`TRACED=${mark}`).length > 0,
+        listOwn: () => listProcessesWith(mark),
+      });
+      t.is(result.status, status, result.output);
+      t.notRegex(result.output, /tracer|bug in Orrery/);
     },
   );
 
@@ -86,18 +97,10 @@ expect: { convergence: holds }`,
       );
       const listOwn = () =>
         readdirSync('/proc').filter((pid) => attempt(() => readlinkSync(`/proc/${pid}/cwd`)) === cwd);
-      const words = line.replace('PORT', String(await freePorts(2))).split(' ');
-      const child = spawn(application, words, { cwd, detached: true });
-      const closed = once(child, 'close');
-      let output = '';
-      for (const stream of [child.stdout, child.stderr])
-        stream.on('data', (part) => {
-          output += part;
-        });
-      while (child.exitCode === null && !(output.includes(text) && listOwn().length > 1)) await sleep(50);
-      t.is(child.exitCode, null, output);
-      process.kill(-Number(child.pid), signal);
-      t.is((await closed)[0], signal === 'SIGINT' ? status : null, output);
-      for (let tries = 0; listOwn().length > 0 && tries < 600; tries += 1) await sleep(50);
-      t.deepEqual(listOwn(), []);
+      const result = await interrupt(t, line.replace('PORT', String(await freePorts(2))), signal, {
+        cwd,
+        isDue: (output) => output.includes(text) && listOwn().length > 1,
+        listOwn,
+      });
+      t.is(result.status, signal === 'SIGINT' ? status : null, result.output);
     });
