@@ -19,8 +19,7 @@ export function findDecisiveCrash(
   fails: (candidate: Scenario) => boolean,
   suspectTick = 0,
 ): CrashAtAct | undefined {
-  const groups = groupActs(scenario).filter((group) => !isHealing(group));
-  const faults = groups.filter(([act]) => act?.kind !== 'request' && act?.kind !== 'burst');
+  const faults = listFaults(scenario);
   const firstCrash = faults.findIndex(([act]) => act?.kind === 'crash-at');
   if (firstCrash < 0) return undefined;
   const failsAfter = (length: number): boolean => {
@@ -43,6 +42,19 @@ export function findDecisiveCrash(
   const count = minimizeNumber(failing, min, failsAfter);
   const act = faults[count - 1]?.[0];
   return act?.kind === 'crash-at' ? act : undefined;
+}
+
+/** A torn write often shows only after a second restart, so the two count as one fault. */
+function listFaults(scenario: Scenario): readonly (readonly Act[])[] {
+  const faults: Act[][] = [];
+  for (const group of groupActs(scenario)) {
+    const [kind, previous] = [group[0]?.kind, faults.at(-1)?.at(-1)];
+    if (isHealing(group) || kind === 'request' || kind === 'burst') continue;
+    if (kind === 'crash' && previous?.kind === 'crash-at' && previous.unsynced === 'torn')
+      faults.at(-1)?.push(...group);
+    else faults.push([...group]);
+  }
+  return faults;
 }
 
 export function isolateCrashPoint(search: ShrinkSearch): void {

@@ -1,10 +1,11 @@
 /** Lists the crash points that the hosts pass, and what has been tried at each. */
 
-import type { CrashPoint } from '../scenario/rounds/scripts.ts';
+import { must } from '../../base/lib/assert.ts';
+import type { CrashPoint, Scripts } from '../scenario/rounds/scripts.ts';
 import type { CrashForm } from '../trace/crash-form.ts';
 import type { Context } from './context.ts';
 import type { Nemesis } from './nemesis.ts';
-import { getFile } from './tried-points.ts';
+import { getFile, isTearable } from './tried-points.ts';
 
 /** For a program whose names of files defeat the masking. */
 const MAX_LISTED_POINTS = 1000;
@@ -30,8 +31,11 @@ export class CrashPointWatch {
   readonly #lastTicks = new Map<CrashPoint, number>();
   readonly #context: Context;
   readonly #nemesis: Nemesis;
+  readonly #cutsPower: boolean;
 
-  constructor(context: Context, nemesis: Nemesis, known: readonly CrashPoint[] = []) {
+  constructor(context: Context, nemesis: Nemesis, { row, rounds }: Scripts) {
+    const known = row?.crashPoints ?? [];
+    this.#cutsPower = rounds.some(({ play, kind }) => play === 'crash-points' && kind === 'crash');
     [this.#context, this.#nemesis, this.isContinued] = [context, nemesis, known.length > 0];
     this.points = new Map(known.map((point) => [point.name, { ...point }]));
   }
@@ -43,6 +47,10 @@ export class CrashPointWatch {
       lastWrite !== undefined ||
       (writeCount === 0 && tick > (scenario.workload?.startTick ?? 0) + limits.failoverTicks)
     );
+  }
+
+  get lastHitPoint(): CrashPoint {
+    return must(this.points.get(this.hits.at(-1)?.name ?? ''), 'the point of the latest crash');
   }
 
   get isRecovering(): boolean {
@@ -66,6 +74,7 @@ export class CrashPointWatch {
   addPass(host: number, name: string): void {
     if (!this.hasBegun || !this.#context.limits.groups.some(({ hosts }) => hosts.includes(host))) return;
     if ((this.isDelaying || this.points.size >= MAX_LISTED_POINTS) && !this.points.has(name)) return;
+    if (!this.#cutsPower && isTearable({ name })) return;
     const isStopping = this.stopping.includes(host);
     const point = this.points.get(name) ?? {
       name,

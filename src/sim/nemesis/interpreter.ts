@@ -61,7 +61,7 @@ export class Interpreter implements Stage {
     this.context = new Context(scenario, scripts.aimed && masks);
     this.nemesis = new Nemesis(this.context, this.#log);
     this.client = new ExtraClient(this.context, this.#log, scripts.senders);
-    this.crashPoints = new CrashPointWatch(this.context, this.nemesis, scripts.row?.crashPoints);
+    this.crashPoints = new CrashPointWatch(this.context, this.nemesis, scripts);
     this.#running = startScripts(this, scripts);
   }
 

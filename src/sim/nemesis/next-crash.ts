@@ -6,7 +6,7 @@
 import { hashText } from '../../base/lib/hash.ts';
 import type { CrashPoint } from '../scenario/rounds/scripts.ts';
 import type { CrashForm } from '../trace/crash-form.ts';
-import { getCall, isDangerous, listOpenForms } from './tried-points.ts';
+import { getCall, isDangerous, isTearable, listOpenForms } from './tried-points.ts';
 
 /** A point is overdue after so many misses. It is still awaited, but no longer keeps others waiting. */
 const MAX_MISSES = 3;
@@ -95,9 +95,9 @@ export function chooseNextCrash(
   const aims = due.filter(
     (point) => point.way === 'crash' && findTrigger(point, points)?.name === trigger?.name,
   );
-  return trigger
-    ? { form: trigger.form, names: [trigger.name], aims }
-    : { form, names: listNames(points.filter((point) => !isRare(point))), aims };
+  if (trigger) return { form: trigger.form, names: [trigger.name], aims };
+  const frequent = points.filter((point) => !isRare(point) && !isTearable(point));
+  return { form: form === 'torn' ? 'lost' : form, names: listNames(frequent), aims };
 }
 
 /** All awaited points share one form, so a point that few starts pass must not decide it for the others. */
@@ -126,9 +126,10 @@ function isNested(point: Candidate, points: readonly Candidate[]): boolean {
 }
 
 /** What an attempt adds to the misses of an aim. A point of the recovery needs time for its trigger, but few such crashes. */
-export function countMisses({ way }: Candidate, isHit: boolean): number {
-  if (way === 'crash') return isHit ? MAX_MISSES / 2 : 1 / 4;
-  return isHit ? 0 : 1;
+export function countMisses({ way, trigger }: Candidate, isHit: boolean): number {
+  if (way !== 'crash') return isHit ? 0 : 1;
+  if (isHit) return MAX_MISSES / 2;
+  return trigger?.form === 'torn' ? 1 / 16 : 1 / 4;
 }
 
 function listNames(points: readonly Candidate[]): readonly string[] {

@@ -1,12 +1,13 @@
 /** What has been tried at each crash point, and what is left for the next run of a row. */
 
 import type { CrashPoint } from '../scenario/rounds/scripts.ts';
-import { type CrashForm, DISK_STATES } from '../trace/crash-form.ts';
+import { type CrashForm, PLAIN_STATES, TEARABLE_WRITE } from '../trace/crash-form.ts';
 
 /** A row's budget: so many kills at points, or twice as many power failures. */
 const MAX_KILLS = 40;
 /** A message in a text log names no part of its file. */
 const DATA_WRITE = /^write \w+ of /;
+const REPEATED_APPEND = /^write end of (\S+) after write end of \1$/;
 
 /** The name of a point begins with its call and file. */
 export function getCall({ name }: Pick<CrashPoint, 'name'>): string {
@@ -26,11 +27,17 @@ export function isDangerous({ name }: CrashPoint): boolean {
   return /^(?:rename|unlink|truncate) /.test(name);
 }
 
+/** Such a write is also an ordinary point, which gets all other forms of crash. */
+export function isTearable({ name }: Pick<CrashPoint, 'name'>): boolean {
+  return name.startsWith(TEARABLE_WRITE);
+}
+
 /** The first form lets the call overtake all that is unsynced. Before a sync, it loses what that sync would store. */
 export function listOpenForms(point: CrashPoint, kind: string): readonly CrashForm[] {
   const { name, tried, isOfRecovery, isOfShutdown } = point;
+  if (isTearable(point)) return kind === 'kill' || tried.includes('torn') ? [] : ['torn'];
   const first = name.startsWith('write ') ? 'newest' : name.startsWith('sync ') ? 'lost' : 'metadata';
-  const forms = new Set<CrashForm>(kind === 'kill' ? [kind] : [first, 'drawn', ...DISK_STATES]);
+  const forms = new Set<CrashForm>(kind === 'kill' ? [kind] : [first, 'drawn', ...PLAIN_STATES]);
   if (kind !== 'kill' && DATA_WRITE.test(name) && !isOfRecovery && !isOfShutdown) forms.add('delayed');
   return [...forms].filter((form) => !tried.includes(form));
 }
@@ -41,12 +48,21 @@ export function isTried(point: CrashPoint): boolean {
 
 /** Returns the forms that need no crash after one in this form. A state that is not `distinct` equals the one before it. */
 export function listCoveredForms(form: CrashForm, distinct: readonly CrashForm[]): readonly CrashForm[] {
-  if (form === 'kill' || form === 'delayed' || distinct.length === 0) return [form];
-  const all = [...DISK_STATES, 'drawn'] as const;
+  if (form === 'kill' || form === 'delayed' || form === 'torn' || distinct.length === 0) return [form];
+  const all = [...PLAIN_STATES, 'drawn'] as const;
   if (distinct.every((one) => one === 'lost')) return [...all, 'delayed'];
   const played =
     form === 'drawn' ? form : all.slice(0, all.indexOf(form) + 1).findLast((one) => distinct.includes(one));
   return all.filter((one) => one === played || !distinct.includes(one));
+}
+
+/** Returns the files whose repeated appends have met a power failure, although none of them could be torn. */
+export function listUntearableLogs(points: readonly CrashPoint[]): readonly string[] {
+  const tearable = new Set(points.filter(isTearable).map(getFile));
+  return points
+    .filter(({ tried }) => tried.includes('newest'))
+    .flatMap(({ name }) => REPEATED_APPEND.exec(name)?.[1] ?? [])
+    .filter((file) => !tearable.has(file));
 }
 
 /** Joins what several runs have seen. */
@@ -70,7 +86,7 @@ export function mergeCrashPoints(points: readonly CrashPoint[]): readonly CrashP
 /** Returns the points of one row for another, whose faults may lead to other recoveries, and which counts its own tries. */
 export function shareCrashPoints(points: readonly CrashPoint[]): readonly CrashPoint[] {
   return points
-    .filter(({ isOfRecovery }) => !isOfRecovery)
+    .filter((point) => !point.isOfRecovery && !isTearable(point))
     .map((point) => ({ ...point, trigger: undefined, tried: [], crashCount: 0, hasStoppedAll: false }));
 }
 

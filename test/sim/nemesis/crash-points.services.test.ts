@@ -27,6 +27,11 @@ test('with majority: true, the row of one host tries the points, and never ends 
   t.true(grade.crashPoints.filter(isTried).length >= 3);
 });
 
+test('with majority: true, a kill and the power failure that follows it hit one host', async (t) => {
+  const { grade } = await runImages(t, 'crash', 'no-bug', 'majority: true,');
+  t.deepEqual(Object.keys(grade.tested.faults).sort(), ['kill of one host', 'power failure of one host']);
+});
+
 const formatFileStore = (save) => `
 const fs = require('node:fs');
 require('node:net').createServer((client) => client.on('error', () => {}).on('data', (line) => {

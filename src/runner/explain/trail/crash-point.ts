@@ -1,4 +1,5 @@
 import type { EventOf } from '../../../check/trace/trace-index.ts';
+import { TEARABLE_WRITE } from '../../../sim/trace/crash-form.ts';
 import type { Wording } from '../../../sim/trace/format/wording.ts';
 
 export type CrashPointEvent = EventOf<'crash-point-reached'>;
@@ -12,6 +13,10 @@ const PARTICIPLES: Readonly<Record<string, string>> = {
   truncate: 'truncated',
   extend: 'extended',
 };
+
+export function mayTear(stop: CrashPointEvent | undefined): boolean {
+  return stop?.point.startsWith(TEARABLE_WRITE) === true;
+}
 
 /** Says at which step of their work on files these hosts go down. */
 export function formatCrashAtPoint(

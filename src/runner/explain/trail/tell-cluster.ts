@@ -15,6 +15,7 @@ import { describeEvent } from '../../run/trace.ts';
 import type { Stop, StoryLine } from '../steps/line.ts';
 import { locateEvent } from './accesses.ts';
 import { chooseOutput } from './choose-output.ts';
+import { mayTear } from './crash-point.ts';
 import { tellDelays } from './delays.ts';
 import { findDisagreement } from './disagreement.ts';
 import { findReplyStop } from './follow-messages.ts';
@@ -203,7 +204,11 @@ function tellFaults(
   const next =
     removal && faults.find((one) => one.hosts.includes(removal.host) && one.from.tick >= removal.tick);
   const interruption = next?.halt && next;
-  const suspects = faults.length <= FEW_FAULTS ? faults : [wrongClock];
+  // A torn record can hide all that is appended after it.
+  const tear = removal
+    ? undefined
+    : faults.findLast((one) => one.from.tick <= writeTick && mayTear(one.halt));
+  const suspects = faults.length <= FEW_FAULTS ? faults : [wrongClock, tear];
   return periods
     .filter((period) => period.from.tick <= to.tick)
     .filter((period) => suspects.includes(period) || (period.to?.tick ?? Infinity) > from.tick)

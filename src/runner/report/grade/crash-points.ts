@@ -1,7 +1,7 @@
 /** What the rows say of their crash points. */
 
 import { formatCount, joinWithAnd } from '../../../base/lib/words.ts';
-import { isDangerous, isTried } from '../../../sim/nemesis/tried-points.ts';
+import { isDangerous, isTearable, isTried, listUntearableLogs } from '../../../sim/nemesis/tried-points.ts';
 import type { Baseline } from '../../../sim/scenario/baseline.ts';
 import type { Row } from '../../search/grade/row.ts';
 
@@ -31,7 +31,9 @@ export function describeCrashPoints(rows: readonly Row[], baseline: Baseline | u
     const some = partial.length > 0 ? `, ${partial.length} of them with only some hosts stopped there` : '';
     const begunCount = row.crashPoints.filter((point) => point.tried.length > 0).length - tried.length;
     const begun = begunCount > 0 ? `, and at ${begunCount} more with only some states of the disk` : '';
-    const left = row.crashPoints.filter((point) => isDangerous(point) && point.tried.length === 0);
+    const left = row.crashPoints.filter(
+      (point) => (isDangerous(point) || isTearable(point)) && point.tried.length === 0,
+    );
     const names = joinSome(
       left.map(({ name }) => `\`${name}\``),
       'others in grade.json',
@@ -57,12 +59,17 @@ function joinSome(names: readonly string[], rest: string): string {
 
 function describeGaps(rows: readonly Row[]): readonly string[] {
   const hasShutDown = rows.some(({ runs }) => runs.some((run) => run.hasShutDown));
-  const hasCompacted = rows.some((row) =>
-    row.crashPoints.some((one) => isDangerous(one) && !one.isOfRecovery && !one.isOfShutdown),
-  );
+  const points = rows.flatMap((row) => row.crashPoints);
+  const hasCompacted = points.some((one) => isDangerous(one) && !one.isOfRecovery && !one.isOfShutdown);
+  const untorn = joinSome(listUntearableLogs(points), 'other files');
   return [
     `no crash point was tried in the first start${hasShutDown ? '' : ' or in a shutdown'}`,
     ...(hasCompacted ? [] : ['no compaction was seen: no file was replaced or shortened under load']),
+    ...(untorn
+      ? [
+          `no append to ${untorn} could be torn, because none crossed a 4 kB boundary; try \`valueSize: 5000\` in the workload`,
+        ]
+      : []),
   ];
 }
 

@@ -7,7 +7,7 @@ import type { Act, CrashAtAct } from '../../../sim/scenario/act.ts';
 import { DEFAULT_RECOVERY_TICKS } from '../../../sim/scenario/rounds/failover.ts';
 import { listServerHosts, type Scenario } from '../../../sim/scenario/scenario.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
-import { type CrashPointEvent, formatCrashAtPoint } from '../../explain/trail/crash-point.ts';
+import { type CrashPointEvent, formatCrashAtPoint, mayTear } from '../../explain/trail/crash-point.ts';
 import type { WatchedRun } from '../../explain/trail/sighting.ts';
 import { findTrail } from '../../explain/trail/trail.ts';
 import { createWording } from '../../run/create-wording.ts';
@@ -64,7 +64,9 @@ export function examineCrashes(
     .find((one) => stop && isStopOf(one, stop));
   if (act && diagnosis.id === 'removed' && isFirstSinceWritten(run, witness, act, stops))
     return { diagnosis: withCrashPoint(diagnosis, formatBlame(scenario, act, stops, witness)) };
-  // The crashes before a write have seldom lost it.
+  // The crashes before a write have seldom lost it, unless the last one has left a torn record.
+  const writtenTick = findWrittenTick(run, witness) ?? 0;
+  const previous = stops.findLast(({ tick }) => tick < writtenTick);
   const next = stops.find(({ tick }) => tick >= (witness.events[0]?.tick ?? 0));
   const saved = { seed: scenario.seed, expectations: scenario.expectations, schedule: toSchedule(scenario) };
   return {
@@ -74,9 +76,13 @@ export function examineCrashes(
       checker,
       witness: { ...witness, events: [] },
       stops,
-      suspectTick: suspectTick ?? next?.tick,
+      suspectTick: suspectTick ?? (mayTear(previous) ? previous : next)?.tick,
     },
   };
+}
+
+function findWrittenTick(run: WatchedRun, witness: TraceWitness): number | undefined {
+  return findTrail(run, witness)?.sightings.findLast(({ kind }) => kind === 'written')?.tick;
 }
 
 /** After an earlier crash, the removed copy may have been a leftover that the store no longer read. */
@@ -86,8 +92,8 @@ function isFirstSinceWritten(
   act: CrashAtAct,
   stops: readonly CrashPointEvent[],
 ): boolean {
-  const written = findTrail(run, witness)?.sightings.findLast(({ kind }) => kind === 'written');
-  const first = written && stops.find(({ tick }) => tick >= written.tick);
+  const writtenTick = findWrittenTick(run, witness) ?? Infinity;
+  const first = stops.find(({ tick }) => tick >= writtenTick);
   return first !== undefined && isStopOf(act, first);
 }
 
@@ -162,7 +168,8 @@ function formatBlame(
   const isDelayed = previous?.kind === 'crash-at' && previous.effect === 'kill' && act.unsynced === 'newest';
   const kills = isDelayed ? allStops.filter((stop) => isStopOf(previous, stop)) : [];
   const kill = kills.length > 0 ? `${formatStops(kills)}; after the restart, ` : '';
-  return `${kill}${formatStops(stops)}${others.length > 0 ? `, and ${wording.names(others)} then ${others.length > 1 ? 'go' : 'goes'} down too` : ''}; ${harm}`;
+  const tear = act.unsynced === 'torn' ? ', which tears that write' : '';
+  return `${kill}${formatStops(stops)}${tear}${others.length > 0 ? `, and ${wording.names(others)} then ${others.length > 1 ? 'go' : 'goes'} down too` : ''}; ${harm}`;
 }
 
 /** Lets the hosts go down just before the heal instead. */

@@ -65,6 +65,10 @@ export function isAppend({ offset, length, oldSize = 0 }: Write): boolean {
   return offset + length > oldSize;
 }
 
+export function spansBlocks({ offset, length }: ByteRange): boolean {
+  return (offset % BLOCK_BYTES) + length > BLOCK_BYTES;
+}
+
 /** Whether a change alters the size or the blocks of its file. Source: Linux, `i_datasync_tid` in fs/ext4/fsync.c. */
 export function altersLayout(change: Change): boolean {
   if (change.kind === 'write') return isAppend(change) || change.fillsHole === true;

@@ -13,7 +13,7 @@
 import type { Dice } from '../../../base/lib/random.ts';
 import type { CrashForm, DiskState } from '../../trace/crash-form.ts';
 import type { ByteRange, Change, InodeId, Write } from './change.ts';
-import { BLOCK_BYTES, clipToPages, isAppend, mergeRanges, roundUpToBlock } from './change.ts';
+import { BLOCK_BYTES, clipToPages, isAppend, mergeRanges, roundUpToBlock, spansBlocks } from './change.ts';
 
 /** A change that has reached the disk. */
 export interface Survivor<C extends Change> {
@@ -91,11 +91,19 @@ export function listSurvivors<C extends Change>(
   newest: Write | undefined,
 ): readonly Survivor<C>[] {
   if (state === 'lost') return [];
-  return changes.flatMap((change): Survivor<C>[] => {
+  const newestIndex = changes.findIndex((change: Change) => change === newest);
+  return changes.flatMap((change, index): Survivor<C>[] => {
     if (change.kind !== 'write') return [{ change }];
-    const part = state === 'newest' && change.inode === newest?.inode && clipToPages(change, newest);
-    return part && part.length > 0 ? [{ change, ranges: [part] }] : [];
+    if (state === 'metadata' || change.inode !== newest?.inode) return [];
+    if (state === 'torn' && index > newestIndex) return [];
+    const { offset, length } =
+      state === 'newest' ? clipToPages(change, newest) : index < newestIndex ? change : dropLastBlock(change);
+    return length > 0 ? [{ change, ranges: [{ offset, length }] }] : [];
   });
+}
+
+function dropLastBlock({ offset, length }: ByteRange): ByteRange {
+  return { offset, length: Math.max(0, roundUpToBlock(offset + length) - BLOCK_BYTES - offset) };
 }
 
 /** Leaves out each state that equals the one before it, and the draw if it can only repeat a state. */
@@ -104,7 +112,7 @@ export function listDistinctForms(
   committed: ReadonlySet<Change>,
 ): readonly CrashForm[] {
   const writes = changes.filter((change) => change.kind === 'write');
-  const isDivisible = (write: Write): boolean => committed.has(write) || split(write, BLOCK_BYTES).length > 1;
+  const isDivisible = (write: Write): boolean => committed.has(write) || spansBlocks(write);
   const forms: CrashForm[] = ['lost'];
   if (writes.length < changes.length) forms.push('metadata');
   if (writes.length > 0) forms.push('newest');

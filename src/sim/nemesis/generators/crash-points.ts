@@ -11,7 +11,14 @@ import type { RareEvent } from '../../trace/event.ts';
 import type { Ticks } from '../context.ts';
 import { type FaultGenerator, LONG, type Stage } from '../generator.ts';
 import { type Candidate, chooseNextCrash, countMisses, type NextCrash, testRarity } from '../next-crash.ts';
-import { getFile, isPlainWrite, isTried, listCoveredForms, listOpenForms } from '../tried-points.ts';
+import {
+  getFile,
+  isPlainWrite,
+  isTearable,
+  isTried,
+  listCoveredForms,
+  listOpenForms,
+} from '../tried-points.ts';
 import { keepBursting, keepWriting, readUnderLeader } from './crash-requests.ts';
 
 /** Small stores often compact their logs after a hundred entries. After so many writes without any news, the script ends. */
@@ -38,11 +45,13 @@ export function atEachCrashPoint(kind: 'kill' | 'crash'): FaultGenerator {
     } as const;
     if (crashPoints === undefined)
       return baseline.writesFiles === false ? [] : [{ ...step, failovers: 2 * LONG, rest: 1 }];
-    const openCount = crashPoints.flatMap((point) => listOpenForms(point, kind).slice(0, 2)).length;
+    const open = crashPoints.flatMap((point) => listOpenForms(point, kind).slice(0, 2));
+    // Small records need hundreds of writes to cross the end of a block.
+    const spareFailovers = open.includes('torn') ? 10 : 4;
     return [
       {
         ...step,
-        failovers: Math.min(MAX_FAILOVERS, 4 + 2 * openCount),
+        failovers: Math.min(MAX_FAILOVERS, spareFailovers + 2 * open.length),
         ...(limits.busy && { isSlow: true }),
       },
     ];
@@ -122,12 +131,11 @@ class CrashPointSearch {
     for (let before = -1; this.#hasTime && (before < this.crashCount || crashPoints.isContinued); ) {
       before = this.crashCount;
       const isAlone = nemesis.listMembers().length === 1;
-      if (
-        this.#listCandidates().every(
-          (point) => isTried(point) || point.isOfShutdown || (point.isOfRecovery && isAlone),
-        )
-      )
-        break;
+      const needsNoWrites = (point: CrashPoint): boolean =>
+        isTried(point) ||
+        point.isOfShutdown ||
+        (point.isOfRecovery && isAlone && point.trigger?.form !== 'torn');
+      if (this.#listCandidates().every(needsNoWrites)) break;
       yield* this.#letHostLag();
       yield* this.#tryPoints();
     }
@@ -204,6 +212,8 @@ class CrashPointSearch {
         ? this.#shutDown(next)
         : this.#crashAt(next.names, next.form);
       if (isHit && next.form === 'delayed') yield* this.#cutPowerBeforeSync();
+      const aimsAtRecovery = next.aims.some(({ way }) => way === 'crash');
+      if (isHit && next.form === 'torn' && !aimsAtRecovery) yield* this.#restartAfterTear();
       if (isRecovering && !isHit) continue;
       for (const aim of next.aims) this.#misses.set(toMissKey(aim), aim.misses + countMisses(aim, isHit));
     }
@@ -212,7 +222,7 @@ class CrashPointSearch {
   /** Ends a delayed crash. The power fails just before the file is synced after all, or at any point once the hosts serve. */
   *#cutPowerBeforeSync(): Ticks {
     const { context, crashPoints } = this.#stage;
-    const write = must(crashPoints.points.get(crashPoints.hits.at(-1)?.name ?? ''), 'the point of the kill');
+    const write = crashPoints.lastHitPoint;
     let isHit = false;
     crashPoints.isDelaying = true;
     while (!isHit && context.tick < this.#lastTick) {
@@ -221,6 +231,14 @@ class CrashPointSearch {
     }
     crashPoints.isDelaying = false;
     if (!isHit) write.tried = write.tried.filter((form) => form !== 'delayed');
+  }
+
+  /** Shows whether a write that follows the torn one is read back. Any later, a compaction might have repaired the file. */
+  *#restartAfterTear(): Ticks {
+    const { context, nemesis, crashPoints } = this.#stage;
+    yield* context.wait(this.#lastTick, () => !crashPoints.isRecovering);
+    if (context.tick >= this.#lastTick) crashPoints.lastHitPoint.tried = [];
+    else nemesis.inject({ kind: 'crash', loses: 'all' }, this.#victims, context.tick + DOWN_TICKS);
   }
 
   /** A crash at the first pass of a point counts only if the point has not come again. */
@@ -242,6 +260,7 @@ class CrashPointSearch {
       if (point.isOfRecovery) return 'crash';
       if (firstTick === Infinity && point.passes <= MAX_SPORADIC_PASSES && !this.#weak.has(point))
         return 'chance';
+      if (isTearable(point)) return 'load';
       // All replicas get the time to pass a point for the first time.
       return firstTick + context.stepTicks <= context.tick ? 'load' : 'later';
     };
@@ -357,7 +376,8 @@ class CrashPointSearch {
     const mayStopAll = point.isOfRecovery
       ? nemesis.outages.at(-1)?.hosts.length !== this.#victims.length
       : this.stopped.size > 1 && this.#isRare(point);
-    const isWeak = (!wasPassed && !point.isOfRecovery) || (!point.hasStoppedAll && mayStopAll);
+    const isWeak =
+      (!wasPassed && !point.isOfRecovery && form !== 'torn') || (!point.hasStoppedAll && mayStopAll);
     if (this.#weak.delete(point)) point.tried = [];
     else if (isWeak && point.tried.length === 0) this.#weak.add(point);
     // The pass that has just been interrupted has left nothing to destroy.

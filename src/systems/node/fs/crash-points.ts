@@ -25,7 +25,7 @@ export class NodeCrashPoints {
     throw new Error('the process has halted');
   }
 
-  pass(call: FileStep['call'], path: string, more?: Pick<FileStep, 'target' | 'part'>): void {
+  pass(call: FileStep['call'], path: string, more?: Pick<FileStep, 'target' | 'part' | 'spansBlocks'>): void {
     if (this.#points?.pass({ call, path, ...more, folder: WORKING_DIRECTORY, readStack: this.#readStack }))
       this.checkRunning();
   }

@@ -1,6 +1,7 @@
 import { constants } from 'node:fs';
 import { posix } from 'node:path';
 import type { InodeId } from '../../../sim/kernel/disk/change.ts';
+import { spansBlocks } from '../../../sim/kernel/disk/change.ts';
 import { DiskReporter } from '../../../sim/kernel/disk/disk-reporter.ts';
 import { PageCache } from '../../../sim/kernel/disk/page-cache.ts';
 import type { Kernel } from '../../../sim/kernel/kernel.ts';
@@ -214,7 +215,8 @@ export class HostFiles {
     this.cache.add(change);
     if (change.kind === 'write') {
       const path = this.#getPath(inode);
-      this.#points.pass(isMessage(change, path) ? 'print' : 'write', path, { part: findPart(change) });
+      const place = { part: findPart(change), spansBlocks: spansBlocks(change) };
+      this.#points.pass(isMessage(change, path) ? 'print' : 'write', path, place);
     } else if ('name' in change) {
       const path = posix.join(this.#getPath(change.folder), change.name);
       this.#points.pass(change.kind, path, change.kind === 'rename' ? { target: this.#getPath(inode) } : {});

@@ -71,11 +71,12 @@ export class CrashPoints {
         if (call !== 'sync' && call !== 'print') lastChange = step;
         const crash = this.#find(host);
         if (!(crash || observer?.onCrashPoint) || (startup && startup.readyTick === undefined)) return false;
-        const point = this.#names.format(step, previous);
-        observer?.onCrashPoint?.(host, point, call === 'sync' ? 'sync' : 'change');
+        const points = this.#names.list(step, previous);
+        for (const point of points)
+          observer?.onCrashPoint?.(host, point, call === 'sync' ? 'sync' : 'change');
         if (!crash) return false;
-        this.#unreached.get(crash.act)?.add(point);
-        const names = [point, this.#names.format(step, previous, 'general')];
+        for (const point of points) this.#unreached.get(crash.act)?.add(point);
+        const names = [...points, this.#names.format(step, previous, 'general')];
         const name = names.find((one) => crash.points.includes(one));
         if (name === undefined) return false;
         if (observer?.breakpoint?.host === host) observer.breakpoint.onHalt?.(kernel.now, step.readStack?.());

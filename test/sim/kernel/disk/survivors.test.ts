@@ -135,6 +135,20 @@ test('each named state is one that the seed can draw, and keeps the order within
   for (const state of states) t.true(listOutcomes(changes).includes(state));
 });
 
+test('a torn write loses only its last block, and the seed can draw that too', (t) => {
+  for (const [length, kept] of [
+    [96, '0+4000'],
+    [97, '0+4000 4000+96'],
+    [4192, '0+4000 4000+96'],
+    [4193, '0+4000 4000+4192'],
+  ]) {
+    const changes = [write(0, 4000), write(4000, length), write(0, 1)];
+    const ranges = listSurvivors(changes, 'torn', changes[1]).flatMap((survivor) => survivor.ranges);
+    t.is(ranges.map((range) => `${range.offset}+${range.length}`).join(' '), kept);
+    t.true(listOutcomes(changes).includes(kept));
+  }
+});
+
 test('the draw is skipped only if the named states are all of its outcomes', (t) => {
   const resize: Change = { kind: 'resize', inode: 1, size: 0 };
   for (const changes of [[], [resize], [write(0, 5)]])

@@ -83,3 +83,24 @@ for (const [tool, command, build] of [
     t.is((await crash({ ...power, points: [points[2]] })).at(-1), '1 -1 -1');
     t.is((await crash({ ...power, points: [points[3]] })).at(-1), '1 3 -1');
   });
+
+needs(TRACER, 'cc').test(
+  'a power failure tears the first write that crosses the end of a block',
+  async (t) => {
+    const writes =
+      'for (int i = 0; i < 5; i++) write(file, (char[3000]){}, i < 3 ? 2048 : 3000); write(file, "abc"';
+    const text = `services: { db: { port: 80, command: ./store } }
+timeFrom: ready
+faults: [{ at: 0, crash: db1, point: write blocks of new, unsynced: torn, for: 5 }]
+end: 90`;
+    const file = writeProject(t, text, { 'store.c': FILES['store.c'].replace('write(file, "abc"', writes) });
+    execSync('cc -w -o store store.c', { cwd: dirname(file) });
+    const scenario = loadTestcase(file).build(1);
+    t.teardown(() => dropSnapshots(scenario));
+    t.deepEqual((await play(scenario)).log.slice(1), [
+      '1 write blocks of new',
+      '1 host-crashed',
+      '1 8192 -1',
+    ]);
+  },
+);

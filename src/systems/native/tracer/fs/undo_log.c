@@ -124,7 +124,9 @@ void log_write(const struct stat *status, off_t offset, off_t length, bool is_sh
   mark_blocks(status, SKIPPED, status->st_size, offset - offset % BLOCK_BYTES);
   if (fills_hole) mark_blocks(status, WRITTEN, offset, offset + length);
   const bool is_head = offset < BLOCK_BYTES && offset < status->st_size;
-  const char *call = is_head ? "write head" : offset + length > status->st_size ? "write end" : "write middle";
+  const char *part = is_head ? "head" : offset + length > status->st_size ? "end" : "middle";
+  char call[32];
+  snprintf(call, sizeof call, "write %s%s", part, offset % BLOCK_BYTES + length > BLOCK_BYTES ? " blocks" : "");
   pass_point_of_file(offset == status->st_size && is_message() ? "print" : call);
   log_contents("write", status, offset, offset + length, length, fills_hole, is_short);
 }
