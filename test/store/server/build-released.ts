@@ -25,7 +25,7 @@ export function buildReleased(version: keyof typeof RELEASES = RELEASED_VERSION,
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(join(folder, 'dist'), { recursive: true });
   const archive = join(folder, 'source.tar');
-  const paths = ['Makefile', 'package.json', 'tsconfig.json', 'src', 'testcases'];
+  const paths = ['Makefile', 'package.json', 'tsconfig.json', 'src', 'test/tsconfig.json', 'testcases'];
   execFileSync('git', ['archive', '--output', archive, commit, ...(isWhole ? [] : paths)], {
     cwd: repositoryRoot,
   });
