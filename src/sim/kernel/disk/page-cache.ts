@@ -4,7 +4,15 @@ import type { LossCause } from '../../trace/disk-event.ts';
 import type { Machine } from '../machine.ts';
 import type { KernelProcess } from '../process.ts';
 import type { ByteRange, Change, InodeId, SyncScope, Write } from './change.ts';
-import { alters, altersLayout, BLOCK_BYTES, clipToPages, mergeRanges, roundUpToBlock } from './change.ts';
+import {
+  alters,
+  altersLayout,
+  BLOCK_BYTES,
+  clipToPages,
+  isAppend,
+  mergeRanges,
+  roundUpToBlock,
+} from './change.ts';
 import type { DiskLog } from './disk-log.ts';
 import type { DiskReporter } from './disk-reporter.ts';
 import { chooseSurvivors, getList, listDistinctForms, listSurvivors, type Survivor } from './survivors.ts';
@@ -97,7 +105,7 @@ export class PageCache<C extends Change> {
     const writes = changes.filter((one): one is C & Write => one.kind === 'write' && !inherited.has(one));
     const newest = writes.find((write) => write === lastWrite) ?? writes.at(-1);
     const chosen = unsynced
-      ? listSurvivors(changes, unsynced, newest)
+      ? listSurvivors(changes, unsynced, unsynced === 'newest' ? joinAppends([...inherited], newest) : newest)
       : chooseSurvivors(changes, dice, this.#disk, journaled);
     const byChange = new Map(chosen.map((survivor) => [survivor.change, survivor]));
     const all = [pending, ...this.#dropped].flat().sort((a, b) => a.number - b.number);
@@ -268,6 +276,15 @@ export class PageCache<C extends Change> {
       onDone();
     });
   }
+}
+
+/** An append survives with those of a killed process before it, since ext4 and XFS were not seen to leave a hole there. */
+function joinAppends(inherited: readonly Change[], newest: Write | undefined): Write | undefined {
+  const first = inherited.find(
+    (one): one is Write => one.kind === 'write' && one.inode === newest?.inode && isAppend(one),
+  );
+  if (!first || !newest || !isAppend(newest) || newest.offset < first.offset) return newest;
+  return { ...newest, offset: first.offset, length: newest.offset + newest.length - first.offset };
 }
 
 function inOrder<C>(changes: readonly Numbered<C>[]): readonly C[] {

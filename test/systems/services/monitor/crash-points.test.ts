@@ -171,3 +171,13 @@ test('with a lag, the hosts that have stopped at the point return first', async 
     [100, 100, 150],
   );
 });
+
+test('the newest append leaves no hole where a killed process has appended', async (t) => {
+  const store = `const fs = require('node:fs'), file = fs.openSync('data', 'a+'), bytes = fs.readFileSync('data');
+console.log(bytes.length, bytes.includes(0));
+require('node:net').createServer().listen(80);
+setTimeout(() => fs.writeSync(file, 'x'.repeat(5000)), 50);`;
+  const faults = '{ at: 80, kill: db1, until: 90 }, { at: 200, crash: db1, unsynced: newest, until: 210 }';
+  const { log } = await play(loadPlan(t, 'file: store.js', faults, { 'store.js': store }));
+  t.is(log.at(-1), '1 10000 false');
+});
