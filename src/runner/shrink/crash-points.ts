@@ -61,12 +61,13 @@ export function isolateCrashPoint(search: ShrinkSearch): void {
   const scenario = search.best;
   const act = findDecisiveCrash(scenario, (candidate) => search.keepIfFails(candidate));
   if (act === undefined) return;
+  const fault = new Set(listFaults(scenario).find(([first]) => first === act));
   const keepAlone = (base: Scenario, kinds: readonly Act['kind'][]): boolean =>
     search.keepIfFails({
       ...base,
-      acts: base.acts.flatMap((other) =>
-        other === act ? { ...act, until: NO_END } : kinds.includes(other.kind) ? other : [],
-      ),
+      acts: base.acts
+        .filter((other) => fault.has(other) || kinds.includes(other.kind))
+        .map((other) => (other === act ? { ...act, until: NO_END } : other)),
     });
   if (!keepAlone(search.best, ['heal'])) keepAlone(search.best, ['heal', 'request', 'burst']);
 }

@@ -12,8 +12,8 @@ export interface FileStep {
   readonly target?: string | undefined;
   /** Where a write lies. It begins over the old bytes of the first block, or else extends the file, or does neither. */
   readonly part?: 'head' | 'end' | 'middle' | undefined;
-  /** Whether a write crosses the boundary of a block, so that a power failure can tear it. */
-  readonly spansBlocks?: boolean;
+  /** Whether a write crosses the boundary of a block, in a file that has held data before. */
+  readonly isTearable?: boolean;
   /** Where the service starts. All paths are absolute. */
   readonly folder: string;
   /** Returns the lines of a simulated Node that make the call. */

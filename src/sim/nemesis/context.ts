@@ -76,6 +76,12 @@ export class Context {
     return (this.lastWrite?.number ?? 0) > since;
   }
 
+  /** Returns the keys of the writes that have not been acknowledged, the oldest first. */
+  listDoubtfulKeys(): readonly Key[] {
+    const keys = [...this.#openWrites.values()].map(({ key }) => key);
+    return keys.filter((key) => !isDeletedKey(this.scenario.workload, key));
+  }
+
   /** Returns how a request has ended, if it has in this tick. */
   findOutcome(request: number): string | undefined {
     return this.events.flatMap((event) =>
@@ -124,6 +130,7 @@ export class Context {
       isAcknowledged: outcome.kind === 'ok',
     };
     this.endedWrites.push(write);
+    if (write.isAcknowledged) this.#openWrites.delete(request);
     // Only the final reads judge a key that is deleted.
     if (!write.isAcknowledged || isDeletedKey(this.scenario.workload, write.key)) return;
     this.#hasSoleWriter ||= write.host !== node;

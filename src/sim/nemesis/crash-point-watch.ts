@@ -24,6 +24,8 @@ export class CrashPointWatch {
   hits: readonly NonNullable<CrashPoint['trigger']>[] = [];
   /** Set between the kill and the power failure of a delayed crash. The points of that start belong to the row of kills. */
   isDelaying = false;
+  /** Set while the search needs no further writes, as when a host catches up. */
+  holdsWrites = false;
   /** The hosts that are shutting down. */
   stopping: readonly number[] = [];
   /** Whether a shutdown has come to its end or to an awaited point, and was not just cut short. */

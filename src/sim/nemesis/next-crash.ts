@@ -129,6 +129,7 @@ function isNested(point: Candidate, points: readonly Candidate[]): boolean {
 export function countMisses({ way, trigger }: Candidate, isHit: boolean): number {
   if (way !== 'crash') return isHit ? 0 : 1;
   if (isHit) return MAX_MISSES / 2;
+  // Few writes can be torn.
   return trigger?.form === 'torn' ? 1 / 16 : 1 / 4;
 }
 

@@ -7,7 +7,10 @@ import { type CrashForm, PLAIN_STATES, TEARABLE_WRITE } from '../trace/crash-for
 const MAX_KILLS = 40;
 /** A message in a text log names no part of its file. */
 const DATA_WRITE = /^write \w+ of /;
-const REPEATED_APPEND = /^write end of (\S+) after write end of \1$/;
+/** Fewer appends may be those of a snapshot. */
+const MIN_LOG_APPENDS = 16;
+/** An append to a file that has not just been made or emptied. */
+const LATER_APPEND = /^write end of (\S+) after (?!(?:create|truncate) \1$)/;
 
 /** The name of a point begins with its call and file. */
 export function getCall({ name }: Pick<CrashPoint, 'name'>): string {
@@ -56,13 +59,16 @@ export function listCoveredForms(form: CrashForm, distinct: readonly CrashForm[]
   return all.filter((one) => one === played || !distinct.includes(one));
 }
 
-/** Returns the files whose repeated appends have met a power failure, although none of them could be torn. */
+/** Returns the files whose appends have met a power failure, although none of them could be torn. */
 export function listUntearableLogs(points: readonly CrashPoint[]): readonly string[] {
-  const tearable = new Set(points.filter(isTearable).map(getFile));
-  return points
-    .filter(({ tried }) => tried.includes('newest'))
-    .flatMap(({ name }) => REPEATED_APPEND.exec(name)?.[1] ?? [])
-    .filter((file) => !tearable.has(file));
+  const calls = new Set(points.map(getCall));
+  const files = points.flatMap(({ name, tried, passes, isOfRecovery }) => {
+    if (isOfRecovery || passes < MIN_LOG_APPENDS || !tried.includes('newest')) return [];
+    const file = getFile({ name }) ?? '';
+    const isLog = LATER_APPEND.test(name) || (name === `write ${file}` && calls.has(`sync ${file}`));
+    return isLog && !calls.has(TEARABLE_WRITE + file) ? file : [];
+  });
+  return [...new Set(files)];
 }
 
 /** Joins what several runs have seen. */

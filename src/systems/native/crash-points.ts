@@ -1,7 +1,7 @@
 /**
  * Passes the records of `tracer/fs/crash_points.c` to the kernel. A `point` holds the call and two paths, separated by NUL.
- * A write is followed by its part, and by `blocks` if it spans several.
- * With the number 1 it is a question in the middle of a step, and the next request only answers it.
+ * A write is followed by its part, and perhaps by `tearable`. With the number 1, a point is a question in the middle of a step,
+ * and the next request only answers it.
  */
 import type { FileStep, ProcessPoints } from '../../sim/kernel/crash-points.ts';
 import type { ProgramInput, ServerOutput, ServerProgram } from './server-program.ts';
@@ -14,8 +14,8 @@ export function withCrashPoints(program: ServerProgram, points: ProcessPoints | 
   let isAsking = false;
   const pass = ({ bytes }: ServerOutput): boolean => {
     const [words = '', path = '', target] = Buffer.from(bytes).toString().split('\0');
-    const [call, part, extent] = words.split(' ') as [FileStep['call'], FileStep['part'], string?];
-    return points?.pass({ call, part, spansBlocks: extent === 'blocks', path, target, folder }) === true;
+    const [call, part, flag] = words.split(' ') as [FileStep['call'], FileStep['part'], string?];
+    return points?.pass({ call, part, isTearable: flag === 'tearable', path, target, folder }) === true;
   };
   return {
     ...program,

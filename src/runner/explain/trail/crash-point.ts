@@ -1,4 +1,5 @@
 import type { EventOf } from '../../../check/trace/trace-index.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { TEARABLE_WRITE } from '../../../sim/trace/crash-form.ts';
 import type { Wording } from '../../../sim/trace/format/wording.ts';
 
@@ -14,8 +15,16 @@ const PARTICIPLES: Readonly<Record<string, string>> = {
   extend: 'extended',
 };
 
-export function mayTear(stop: CrashPointEvent | undefined): boolean {
-  return stop?.point.startsWith(TEARABLE_WRITE) === true;
+export function isTear({ acts }: Scenario, stop: CrashPointEvent | undefined): boolean {
+  return (
+    stop?.point.startsWith(TEARABLE_WRITE) === true &&
+    acts.some((act) => act.kind === 'crash-at' && act.at === stop.actTick && act.unsynced === 'torn')
+  );
+}
+
+/** Returns the clause that follows `formatCrashAtPoint`, if any. */
+export function formatTear(scenario: Scenario, stop: CrashPointEvent | undefined): string {
+  return isTear(scenario, stop) ? ', which tears that write' : '';
 }
 
 /** Says at which step of their work on files these hosts go down. */

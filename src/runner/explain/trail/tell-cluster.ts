@@ -15,7 +15,7 @@ import { describeEvent } from '../../run/trace.ts';
 import type { Stop, StoryLine } from '../steps/line.ts';
 import { locateEvent } from './accesses.ts';
 import { chooseOutput } from './choose-output.ts';
-import { mayTear } from './crash-point.ts';
+import { isTear } from './crash-point.ts';
 import { tellDelays } from './delays.ts';
 import { findDisagreement } from './disagreement.ts';
 import { findReplyStop } from './follow-messages.ts';
@@ -207,7 +207,7 @@ function tellFaults(
   // A torn record can hide all that is appended after it.
   const tear = removal
     ? undefined
-    : faults.findLast((one) => one.from.tick <= writeTick && mayTear(one.halt));
+    : faults.findLast((one) => one.from.tick <= writeTick && isTear(run.scenario, one.halt));
   const suspects = faults.length <= FEW_FAULTS ? faults : [wrongClock, tear];
   return periods
     .filter((period) => period.from.tick <= to.tick)

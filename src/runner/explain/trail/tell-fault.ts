@@ -4,6 +4,7 @@ import { type DroppedFile, formatDroppedFile, formatLossCause } from '../../../s
 import { sanitize } from '../../../sim/trace/format/name.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import { createWording } from '../../run/create-wording.ts';
+import { formatTear } from './crash-point.ts';
 import { formatPeriod, type Period } from './periods.ts';
 import type { Sighting, WatchedRun } from './sighting.ts';
 import type { RankedStep } from './tell-trail.ts';
@@ -32,7 +33,7 @@ export function tellFault(
   return {
     ...from,
     rank,
-    text: `${formatPeriod(period, wording)}${until}${losses}`,
+    text: `${formatPeriod(period, wording)}${formatTear(run.scenario, halt)}${until}${losses}`,
     // Each stack takes another run, so only a suspect crash gets one.
     stops: hosts.map((host) =>
       halt && host === hosts.at(-1)

@@ -7,7 +7,12 @@ import type { Act, CrashAtAct } from '../../../sim/scenario/act.ts';
 import { DEFAULT_RECOVERY_TICKS } from '../../../sim/scenario/rounds/failover.ts';
 import { listServerHosts, type Scenario } from '../../../sim/scenario/scenario.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
-import { type CrashPointEvent, formatCrashAtPoint, mayTear } from '../../explain/trail/crash-point.ts';
+import {
+  type CrashPointEvent,
+  formatCrashAtPoint,
+  formatTear,
+  isTear,
+} from '../../explain/trail/crash-point.ts';
 import type { WatchedRun } from '../../explain/trail/sighting.ts';
 import { findTrail } from '../../explain/trail/trail.ts';
 import { createWording } from '../../run/create-wording.ts';
@@ -76,7 +81,7 @@ export function examineCrashes(
       checker,
       witness: { ...witness, events: [] },
       stops,
-      suspectTick: suspectTick ?? (mayTear(previous) ? previous : next)?.tick,
+      suspectTick: suspectTick ?? (isTear(scenario, previous) ? previous : next)?.tick,
     },
   };
 }
@@ -168,8 +173,9 @@ function formatBlame(
   const isDelayed = previous?.kind === 'crash-at' && previous.effect === 'kill' && act.unsynced === 'newest';
   const kills = isDelayed ? allStops.filter((stop) => isStopOf(previous, stop)) : [];
   const kill = kills.length > 0 ? `${formatStops(kills)}; after the restart, ` : '';
-  const tear = act.unsynced === 'torn' ? ', which tears that write' : '';
-  return `${kill}${formatStops(stops)}${tear}${others.length > 0 ? `, and ${wording.names(others)} then ${others.length > 1 ? 'go' : 'goes'} down too` : ''}; ${harm}`;
+  const tear = formatTear(scenario, stops[0]);
+  const advice = tear && lostCount ? ' (if the file is a log, a start must cut off the torn record)' : '';
+  return `${kill}${formatStops(stops)}${tear}${others.length > 0 ? `, and ${wording.names(others)} then ${others.length > 1 ? 'go' : 'goes'} down too` : ''}; ${harm}${advice}`;
 }
 
 /** Lets the hosts go down just before the heal instead. */

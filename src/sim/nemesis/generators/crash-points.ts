@@ -20,6 +20,7 @@ import {
   listOpenForms,
 } from '../tried-points.ts';
 import { keepBursting, keepWriting, readUnderLeader } from './crash-requests.ts';
+import { restartAfterTear } from './torn-writes.ts';
 
 /** Small stores often compact their logs after a hundred entries. After so many writes without any news, the script ends. */
 const PATIENT_WRITES = 128;
@@ -94,8 +95,6 @@ class CrashPointSearch {
   readonly #misses = new Map<string, number>();
   readonly #lastTick: number;
   readonly #lastWrite: number;
-  /** Set while a host catches up, which needs no further writes. */
-  #isWatching = false;
   #lastNews = { news: '', writeCount: 0 };
 
   constructor(stage: Stage, round: Round) {
@@ -113,7 +112,7 @@ class CrashPointSearch {
     const news = `${this.crashCount} ${crashPoints.passes.size}`;
     if (news !== this.#lastNews.news) this.#lastNews = { news, writeCount: context.writeCount };
     const lastWrite = this.#lastNews.writeCount + MAX_IDLE_WRITES;
-    return !this.#isWatching && (context.writeCount < lastWrite || this.stopped.size > 0);
+    return !crashPoints.holdsWrites && (context.writeCount < lastWrite || this.stopped.size > 0);
   }
 
   get #hasTime(): boolean {
@@ -166,11 +165,11 @@ class CrashPointSearch {
     const lagTick = context.tick;
     const [host] = yield* this.#letHostLag();
     if (host === undefined || this.#round.target !== 'all') return;
-    this.#isWatching = true;
+    crashPoints.holdsWrites = true;
     yield* context.wait(this.#lastTick, () => nemesis.isUp(host));
     const usual = crashPoints.listPassedSince(lagTick);
     yield* context.wait(Math.min(this.#lastTick, context.tick + CATCH_UP_STEPS * context.stepTicks));
-    this.#isWatching = false;
+    crashPoints.holdsWrites = false;
     const points = crashPoints
       .listPassedSince(lagTick)
       .filter((point) => !usual.includes(point) && !isPlainWrite(point));
@@ -178,7 +177,7 @@ class CrashPointSearch {
     // A compaction that is due just then would repair the loss, so the seed varies the lag.
     const extraCount = (hashText('lag', context.scenario.seed) >>> 0) % (LAG_WRITES / 2);
     const lagging = yield* this.#letHostLag(LAG_WRITES + extraCount);
-    this.#isWatching = true;
+    crashPoints.holdsWrites = true;
     const form = this.#round.kind === 'kill' ? 'kill' : 'lost';
     for (let since = context.tick; this.#hasTime && context.tick < since + context.limits.failoverTicks; ) {
       const open = points.filter(({ tried }) => tried.length === 0).map(({ name }) => name);
@@ -187,7 +186,7 @@ class CrashPointSearch {
     }
     if (this.crashCount > 0 && context.soleWriter)
       yield* readUnderLeader(this.#stage, { ...this.#round, until: this.#lastTick }, lagging);
-    this.#isWatching = false;
+    crashPoints.holdsWrites = false;
   }
 
   *#tryPoints(): Ticks {
@@ -198,7 +197,8 @@ class CrashPointSearch {
       if (news !== countNews()) [news, since] = [countNews(), context.writtenKeys.length];
       if (context.writtenKeys.length > since + PATIENT_WRITES) return;
       const { isRecovering, hits } = crashPoints;
-      const next = chooseNextCrash(this.#listCandidates(), {
+      const candidates = this.#listCandidates();
+      const next = chooseNextCrash(candidates, {
         kind: this.#round.kind,
         seed: context.scenario.seed,
         isRecovering,
@@ -212,8 +212,10 @@ class CrashPointSearch {
         ? this.#shutDown(next)
         : this.#crashAt(next.names, next.form);
       if (isHit && next.form === 'delayed') yield* this.#cutPowerBeforeSync();
-      const aimsAtRecovery = next.aims.some(({ way }) => way === 'crash');
-      if (isHit && next.form === 'torn' && !aimsAtRecovery) yield* this.#restartAfterTear();
+      const hit = isHit && candidates.find(({ name }) => name === crashPoints.lastHitPoint.name);
+      // A tear that has been tried is repeated only for the points of its recovery.
+      if (hit && next.form === 'torn' && !isTried(hit))
+        yield* restartAfterTear(this.#stage, this.#victims, this.#lastTick);
       if (isRecovering && !isHit) continue;
       for (const aim of next.aims) this.#misses.set(toMissKey(aim), aim.misses + countMisses(aim, isHit));
     }
@@ -231,14 +233,6 @@ class CrashPointSearch {
     }
     crashPoints.isDelaying = false;
     if (!isHit) write.tried = write.tried.filter((form) => form !== 'delayed');
-  }
-
-  /** Shows whether a write that follows the torn one is read back. Any later, a compaction might have repaired the file. */
-  *#restartAfterTear(): Ticks {
-    const { context, nemesis, crashPoints } = this.#stage;
-    yield* context.wait(this.#lastTick, () => !crashPoints.isRecovering);
-    if (context.tick >= this.#lastTick) crashPoints.lastHitPoint.tried = [];
-    else nemesis.inject({ kind: 'crash', loses: 'all' }, this.#victims, context.tick + DOWN_TICKS);
   }
 
   /** A crash at the first pass of a point counts only if the point has not come again. */
@@ -317,12 +311,14 @@ class CrashPointSearch {
       until + waitTicks + limits.failoverTicks < this.#lastTick;
     const lagTicks =
       mayLag && hashText(`${at}`, context.scenario.seed) % CRASHES_PER_LAG === 0 ? limits.failoverTicks : 0;
+    // A torn record may destroy only the next one, so that must not be an overwrite which is still on its way.
+    const extraTicks = form === 'torn' ? stepTicks : 0;
     const fields = {
       at,
       until,
       points: names,
       waitTicks,
-      downTicks: DOWN_TICKS,
+      downTicks: DOWN_TICKS + extraTicks,
       ...(lagTicks > 0 && { lagTicks }),
     };
     const isKill = form === 'kill' || form === 'delayed';
@@ -360,12 +356,12 @@ class CrashPointSearch {
     const point = crashPoints.points.get(reached);
     if (point && !crashPoints.isDelaying)
       this.#countCrash(point, form, hasStoppedAll, wasPassed.has(reached));
-    nemesis.record(this.#round, numbers, context.tick + 1);
+    nemesis.record(this.#round, numbers, context.tick + extraTicks + 1);
     const others = lagTicks > 0 ? numbers.filter((host) => !this.stopped.has(host)) : [];
     this.stopped.clear();
     crashPoints.stopping &&= [];
     if (others.length > 0)
-      yield* context.wait(nemesis.record(this.#round, others, context.tick + lagTicks).until);
+      yield* context.wait(nemesis.record(this.#round, others, context.tick + extraTicks + lagTicks).until);
     return true;
   }
 

@@ -1,6 +1,6 @@
 /** Halts a simulated Node at a crash point. Its code is unwound by an error, and the kernel ignores what it still does. */
 import type { FileStep, ProcessPoints } from '../../../sim/kernel/crash-points.ts';
-import { BLOCK_BYTES, isAppend, type Write } from '../../../sim/kernel/disk/change.ts';
+import { BLOCK_BYTES, isAppend, spansBlocks, type Write } from '../../../sim/kernel/disk/change.ts';
 import { isLogMessage } from '../../../sim/trace/disk-event.ts';
 import { WORKING_DIRECTORY } from './initial-files.ts';
 
@@ -25,7 +25,7 @@ export class NodeCrashPoints {
     throw new Error('the process has halted');
   }
 
-  pass(call: FileStep['call'], path: string, more?: Pick<FileStep, 'target' | 'part' | 'spansBlocks'>): void {
+  pass(call: FileStep['call'], path: string, more?: Pick<FileStep, 'target' | 'part' | 'isTearable'>): void {
     if (this.#points?.pass({ call, path, ...more, folder: WORKING_DIRECTORY, readStack: this.#readStack }))
       this.checkRunning();
   }
@@ -39,7 +39,11 @@ export function isMessage(
   return offset === oldSize && isLogMessage(path, bytes.toString('latin1', 0, 63));
 }
 
-export function findPart(write: Write): FileStep['part'] {
+export function locateWrite(write: Write): Pick<FileStep, 'part' | 'isTearable'> {
+  return { part: findPart(write), isTearable: (write.oldSize ?? 0) > 0 && spansBlocks(write) };
+}
+
+function findPart(write: Write): FileStep['part'] {
   if (write.offset < Math.min(BLOCK_BYTES, write.oldSize ?? 0)) return 'head';
   return isAppend(write) ? 'end' : 'middle';
 }

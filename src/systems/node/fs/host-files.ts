@@ -1,14 +1,13 @@
 import { constants } from 'node:fs';
 import { posix } from 'node:path';
 import type { InodeId } from '../../../sim/kernel/disk/change.ts';
-import { spansBlocks } from '../../../sim/kernel/disk/change.ts';
 import { DiskReporter } from '../../../sim/kernel/disk/disk-reporter.ts';
 import { PageCache } from '../../../sim/kernel/disk/page-cache.ts';
 import type { Kernel } from '../../../sim/kernel/kernel.ts';
 import { listLines } from '../../native/origins/choose-frames.ts';
 import { EPOCH_MS } from '../../sandbox/globals/define-date.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
-import { findPart, isMessage, NodeCrashPoints } from './crash-points.ts';
+import { isMessage, locateWrite, NodeCrashPoints } from './crash-points.ts';
 import type { Edit, FileChange, Place } from './file-change.ts';
 import { readChanges, toLogEntry, withoutTruncatedWrites } from './file-change.ts';
 import { FileSystemError } from './file-error.ts';
@@ -215,8 +214,7 @@ export class HostFiles {
     this.cache.add(change);
     if (change.kind === 'write') {
       const path = this.#getPath(inode);
-      const place = { part: findPart(change), spansBlocks: spansBlocks(change) };
-      this.#points.pass(isMessage(change, path) ? 'print' : 'write', path, place);
+      this.#points.pass(isMessage(change, path) ? 'print' : 'write', path, locateWrite(change));
     } else if ('name' in change) {
       const path = posix.join(this.#getPath(change.folder), change.name);
       this.#points.pass(change.kind, path, change.kind === 'rename' ? { target: this.#getPath(inode) } : {});

@@ -8,6 +8,7 @@ import type { KernelProcess } from '../../../sim/kernel/process.ts';
 import type { CrashAtAct } from '../../../sim/scenario/act.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { ProcessPlan } from '../../../sim/scenario/services.ts';
+import { TEARABLE_WRITE } from '../../../sim/trace/crash-form.ts';
 import type { MonitoredHosts } from './hosts.ts';
 import { PointNames } from './point-names.ts';
 
@@ -59,6 +60,7 @@ export class CrashPoints {
     const { host, observer } = kernel;
     const { startup } = this.#hosts.world.hosting;
     kernel.disk.startTick = kernel.now;
+    const syncedPaths = new Set<string>();
     let lastChange: FileStep | undefined;
     let halt: (() => void) | undefined;
     return {
@@ -68,10 +70,14 @@ export class CrashPoints {
         if (call === 'map') observer?.onMappedWrite?.(host, this.#names.formatPath(path, folder));
         if (call === 'map' || process.hasEnded) return false;
         const previous = lastChange;
-        if (call !== 'sync' && call !== 'print') lastChange = step;
+        if (call === 'sync') syncedPaths.add(path);
+        else if (call !== 'print') lastChange = step;
         const crash = this.#find(host);
         if (!(crash || observer?.onCrashPoint) || (startup && startup.readyTick === undefined)) return false;
-        const points = this.#names.list(step, previous);
+        const points = [this.#names.format(step, previous)];
+        // Records with a time of day look like messages, but a program seldom syncs those.
+        if (step.isTearable && (call === 'write' || syncedPaths.has(path)))
+          points.push(TEARABLE_WRITE + this.#names.formatPath(path, folder));
         for (const point of points)
           observer?.onCrashPoint?.(host, point, call === 'sync' ? 'sync' : 'change');
         if (!crash) return false;

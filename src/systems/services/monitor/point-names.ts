@@ -3,7 +3,6 @@
  * calls. `*` stands for what looks like a number, a key or a random part.
  */
 import type { FileStep } from '../../../sim/kernel/crash-points.ts';
-import { TEARABLE_WRITE } from '../../../sim/trace/crash-form.ts';
 
 /** As in `wal`, `MANIFEST`, `raftState` and `WiredTigerHS`. */
 const WORD = /^(?:[a-z]+|[A-Z]+|[A-Z]?[a-z]{2,}(?:[A-Z][a-z]{2,})*|(?:[A-Z][a-z]{3,})+[A-Z]{2})$/;
@@ -20,13 +19,6 @@ export class PointNames {
   constructor(replicaNames: readonly string[], maskSecrets: (text: string) => string) {
     this.#maskSecrets = maskSecrets;
     this.#replicaNames = replicaNames;
-  }
-
-  /** A write that can be torn passes a second point, of which each file has one. */
-  list(step: FileStep, previous: FileStep | undefined): readonly string[] {
-    const { call, spansBlocks, path, folder } = step;
-    const name = this.format(step, previous);
-    return call === 'write' && spansBlocks ? [name, TEARABLE_WRITE + this.formatPath(path, folder)] : [name];
   }
 
   /**

@@ -22,9 +22,13 @@ require('node:net').createServer((client) => client.on('error', () => {}).on('da
   fs.renameSync('new', 'snapshot'), fs.ftruncateSync(log), fs.fsyncSync(log), (count = 0);
 })).listen(80);`;
 
-async function grade(t, store, { load = '', seed = 1, row = 'crash-all' } = {}) {
+async function grade(t, store, { load = '', seed = 1, row = 'crash-all', edits = [] } = {}) {
   const folder = temporaryFolder(t);
-  writeFileSync(join(folder, 'store.js'), formatStore(store));
+  for (const [text] of edits) t.true(formatStore(store).includes(text), text);
+  writeFileSync(
+    join(folder, 'store.js'),
+    edits.reduce((text, edit) => text.replace(...edit), formatStore(store)),
+  );
   writeFileSync(
     join(folder, 'a.yaml'),
     `services: { db: { file: store.js, port: 80 } }
@@ -52,6 +56,33 @@ for (const seed of IS_SOAK ? [1, 101, 201, 301, 401] : [1])
         t.notRegex(sound.text, /could be torn|not tried:/);
       },
     );
+
+for (const [name, edits, truncates] of [
+  ['skips a damaged line', [['/<(\\w+) ([^<>]+)>/gy', '/(?<=^|>)<(\\w+) ([^<>]+)>/g']]],
+  ['is compacted at its second block', [['++count < Infinity', 'fs.fstatSync(log).size <= 8192']]],
+  [
+    'has a time of day in each record',
+    [
+      ["'<' +", "'12:00:00<' +"],
+      ['/<(', '/12:00:00<('],
+    ],
+  ],
+  [
+    'yields half of a value',
+    [
+      [
+        'let size',
+        "for (const [, k, v] of fs.readFileSync('log', 'utf8').matchAll(/<(\\w+) ([^<>]+)$/g)) setImmediate(() => (values[k] = v)); let size",
+      ],
+    ],
+    true,
+  ],
+])
+  test.serial(`a torn log that ${name} fails`, async (t) => {
+    const { status, text } = await grade(t, { truncates }, { load: 'valueSize: 300', edits });
+    t.is(status, 1, text);
+    t.regex(text, truncates ? /no operation had stored/ : /which tears that write/);
+  });
 
 test.serial('the report says if a log has stayed too short to be torn', async (t) => {
   t.regex((await grade(t, { logLength: 20 })).text, /no append to log could be torn.* `valueSize: 5000`/);

@@ -22,7 +22,7 @@ export const crash = defineHostFault({
     disk: defineDiskField(kit),
     unsynced: kit.optional(
       kit.oneOf(DISK_STATES),
-      'for services: of the unsynced changes, none survive, the metadata, or also the newest write, whole or torn; by default the seed decides',
+      'for services: what the disk keeps of the changes that were not synced; by default the seed decides',
     ),
     forever: kit.optional(
       kit.trueFlag,

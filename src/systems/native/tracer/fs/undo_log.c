@@ -125,9 +125,11 @@ void log_write(const struct stat *status, off_t offset, off_t length, bool is_sh
   if (fills_hole) mark_blocks(status, WRITTEN, offset, offset + length);
   const bool is_head = offset < BLOCK_BYTES && offset < status->st_size;
   const char *part = is_head ? "head" : offset + length > status->st_size ? "end" : "middle";
+  const char *verb = offset == status->st_size && is_message() ? "print" : "write";
+  const bool is_tearable = status->st_size > 0 && offset % BLOCK_BYTES + length > BLOCK_BYTES;
   char call[32];
-  snprintf(call, sizeof call, "write %s%s", part, offset % BLOCK_BYTES + length > BLOCK_BYTES ? " blocks" : "");
-  pass_point_of_file(offset == status->st_size && is_message() ? "print" : call);
+  snprintf(call, sizeof call, "%s %s%s", verb, part, is_tearable ? " tearable" : "");
+  pass_point_of_file(call);
   log_contents("write", status, offset, offset + length, length, fills_hole, is_short);
 }
 
