@@ -6,7 +6,7 @@
 import { hashText } from '../../base/lib/hash.ts';
 import type { CrashPoint } from '../scenario/rounds/scripts.ts';
 import type { CrashForm } from '../trace/crash-form.ts';
-import { getCall, isDangerous, isTearable, listOpenForms } from './tried-points.ts';
+import { findTrigger, getCall, isDangerous, isOfRepair, isTearable, listOpenForms } from './tried-points.ts';
 
 /** A point is overdue after so many misses. It is still awaited, but no longer keeps others waiting. */
 const MAX_MISSES = 3;
@@ -141,16 +141,11 @@ function listNames(points: readonly Candidate[]): readonly string[] {
 function createRanking(points: readonly Candidate[]): (point: Candidate) => number {
   const triedCalls = new Set(points.filter(({ tried }) => tried.length > 0).map(getCall));
   return (point) => {
+    if (isOfRepair(point, points)) return RANKS.state;
     const isNew = !triedCalls.has(getCall(point));
     if (point.tried.length > 0) return isDangerous(point) ? RANKS.variant : RANKS.state;
     if (!isDangerous(point)) return isNew ? RANKS.call : RANKS.variant;
     if (point.way === 'later') return RANKS.call;
     return isNew ? RANKS.dangerousCall : RANKS.dangerous;
   };
-}
-
-/** Returns the crash under load that has first led to a point. */
-function findTrigger({ trigger }: CrashPoint, points: readonly CrashPoint[]): CrashPoint['trigger'] {
-  const earlier = points.find(({ name }) => name === trigger?.name);
-  return earlier?.isOfRecovery ? findTrigger(earlier, points) : trigger;
 }

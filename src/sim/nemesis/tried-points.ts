@@ -35,6 +35,17 @@ export function isTearable({ name }: Pick<CrashPoint, 'name'>): boolean {
   return name.startsWith(TEARABLE_WRITE);
 }
 
+/** Returns the crash under load that has first led to a point. */
+export function findTrigger({ trigger }: CrashPoint, points: readonly CrashPoint[]): CrashPoint['trigger'] {
+  const earlier = points.find(({ name }) => name === trigger?.name);
+  return earlier?.isOfRecovery ? findTrigger(earlier, points) : trigger;
+}
+
+/** Whether only the recovery from a torn write has shown it. Such points are costly to reach, and so come last. */
+export function isOfRepair(point: CrashPoint, points: readonly CrashPoint[]): boolean {
+  return point.isOfRecovery && findTrigger(point, points)?.form === 'torn';
+}
+
 /** The first form lets the call overtake all that is unsynced. Before a sync, it loses what that sync would store. */
 export function listOpenForms(point: CrashPoint, kind: string): readonly CrashForm[] {
   const { name, tried, isOfRecovery, isOfShutdown } = point;
@@ -102,5 +113,6 @@ export function isBudgetSpent(points: readonly CrashPoint[]): boolean {
     (sum, { tried, crashCount }) => sum + (tried.includes('kill') ? 1 : crashCount / 2),
     0,
   );
-  return cost >= MAX_KILLS && !points.some((point) => isDangerous(point) && point.tried.length === 0);
+  const left = points.filter((point) => isDangerous(point) && point.tried.length === 0);
+  return cost >= MAX_KILLS && left.every((point) => isOfRepair(point, points));
 }

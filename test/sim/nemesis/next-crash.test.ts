@@ -64,3 +64,13 @@ test('a recovery is interrupted again for an unlink that only comes after such a
     chooseNextCrash(points, { kind: 'kill', seed: 1, isRecovering: true, lastHit }).names;
   t.deepEqual([listAwaited(undefined), listAwaited(trigger)], [[trigger.name], ['unlink lock after start']]);
 });
+
+test('the repair of a torn write comes last, and does not extend the budget', (t) => {
+  const tear = point('write blocks of log', { tried: ['torn'], crashCount: 80 });
+  for (const form of ['torn', 'lost']) {
+    const trigger = { name: tear.name, form };
+    const points = [tear, VARIANT, point('truncate log', { isOfRecovery: true, way: 'crash', trigger })];
+    t.is(isBudgetSpent(points), form === 'torn');
+    t.deepEqual(choose(points, 'crash').names, [form === 'torn' ? VARIANT.name : tear.name]);
+  }
+});

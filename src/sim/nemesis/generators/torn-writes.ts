@@ -1,6 +1,7 @@
 /** A start that leaves a torn record in its log loses nothing yet. Only the next start misses what was appended behind it. */
 
 import type { Key } from '../../../base/model/ids.ts';
+import type { CrashPoint } from '../../scenario/rounds/scripts.ts';
 import type { Ticks } from '../context.ts';
 import type { Stage } from '../generator.ts';
 import { getFile, isDangerous } from '../tried-points.ts';
@@ -13,17 +14,24 @@ export function* restartAfterTear(stage: Stage, hosts: readonly number[], lastTi
   const { context, nemesis, crashPoints } = stage;
   const [tear, tearTick] = [crashPoints.lastHitPoint, context.tick];
   const keys = context.listDoubtfulKeys().slice(-MAX_READS);
+  const listCallsSince = (tick: number): readonly CrashPoint[] =>
+    crashPoints.listPassedSince(tick).filter((point) => getFile(point) === getFile(tear));
+  // Until the file is written again, a truncation is the start's own repair.
+  yield* context.wait(
+    lastTick,
+    () => !crashPoints.isRecovering || listCallsSince(tearTick + 1).some(isWrite),
+  );
+  const writeTick = context.tick - 1;
   yield* context.wait(lastTick, () => !crashPoints.isRecovering);
   yield* readKeys(stage, keys, Math.min(lastTick, context.tick + context.stepTicks));
   const isLate = context.tick >= lastTick;
-  const isCompacted = crashPoints
-    .listPassedSince(tearTick)
-    .some(
-      (point) =>
-        isDangerous(point) && !point.name.endsWith(' after start') && getFile(point) === getFile(tear),
-    );
+  const isCompacted = listCallsSince(writeTick).some(isDangerous);
   if (isLate || (isCompacted && tear.crashCount < MAX_TEARS)) tear.tried = [];
   if (!isLate) nemesis.inject({ kind: 'crash', loses: 'all' }, hosts, context.tick + 1);
+}
+
+function isWrite({ name }: CrashPoint): boolean {
+  return name.startsWith('write ');
 }
 
 /** A start may serve half of a value, which the next crash would wipe out unseen. */
