@@ -95,15 +95,18 @@ export function playUntilOverOrHung(
   let stepsBeforeTick = 0;
   // No node ran in the last tick, so it cannot have taken long.
   const isIdle = (): boolean => progress.steps === stepsBeforeTick && world.now % UNCHECKED_IDLE_TICKS !== 0;
+  // `isOver` may poll a user's conditions, so a slice that the wall clock ends must not cause another call.
+  let goesOn = false;
   // Plays one time slice. It stops before a known hang, so that this gets a slice with the shorter limit.
   const playSlice = (isSliceOver: () => boolean): void => {
     do {
       stepsBeforeTick = progress.steps;
       playTick();
+      goesOn = !isOver();
       // `isSliceOver` reads the wall clock, which costs more than an idle tick.
-    } while (!isOver() && !isAtKnownHang() && (isIdle() || !isSliceOver()));
+    } while (goesOn && !isAtKnownHang() && (isIdle() || !isSliceOver()));
   };
-  while (!isOver()) {
+  while (goesOn || !isOver()) {
     const expectsHang = isAtKnownHang();
     const limitMs = expectsHang
       ? KNOWN_HANG_LIMIT_MS
