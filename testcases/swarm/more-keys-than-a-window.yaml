@@ -13,5 +13,6 @@ settings:
   bootLikeServer: on, retireIntervalTicks: 250, maxClockSkewTicks: 500 }
 workload: { kind: cas, level: cas, clients: 4, keys: 60, operations: 400, reads: 1/3, think: 12 }
 heal: 3000
-converge: 6000
+# With this window a change takes up to 1 700 ticks, and each of seven nodes may need its own after the heal.
+converge: 12000
 expect: { register: linearizable, acknowledged-writes: holds, convergence: holds, exact-replicas: holds, ring-agreement: holds }
