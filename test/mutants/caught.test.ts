@@ -10,6 +10,8 @@ const quick: readonly (readonly [mutant: string, report: RegExp, hunt?: string])
   ['quorum-of-one', /^quorum-arithmetic: a write without a quorum$/, 'crud under loss'],
   ['answer-counted-twice', /^quorum-arithmetic: a write without a quorum$/, 'repeated requests'],
   ['own-clock-suffices', /^expiry: a value that expired early$/],
+  ['listed-from-one-replica', /^register: not linearizable/],
+  ['hidden-by-one-tombstone', /^register: not linearizable/],
   ['surplus-kept', /^exact-replicas: a surplus copy$/],
   ['partial-write-failed', /^one-outcome: answered as failed/],
   ['acknowledged-before-durable', /^acknowledged-writes: lost$|^register: not linearizable/],

@@ -24,6 +24,7 @@ import {
 } from './hunts/purge-hunts.ts';
 import { CHANGING_RING, COMPETING_LEADERS, SUCCESSIVE_CHANGES } from './hunts/ring-hunts.ts';
 import { readHunt, readSwarmHunt } from './hunts/scenario-hunt.ts';
+import { LISTING_MUTANTS } from './listing-mutants.ts';
 import { MEMBERSHIP_MUTANTS } from './membership-mutants.ts';
 import type { Mutant } from './mutant.ts';
 import { OWNERSHIP_MUTANTS } from './ownership-mutants.ts';
@@ -159,6 +160,7 @@ export const SUBJECTS: readonly Subject[] = [
       readSwarmHunt('purged-locks'),
     ],
   },
+  { mutants: LISTING_MUTANTS, hunts: [readSwarmHunt('listings')] },
   { mutants: WATCH_MUTANTS, hunts: [readHunt('watchers')] },
   {
     mutants: CACHE_MUTANTS,

@@ -19,7 +19,7 @@ settings:
   removeAfterTicks: 375
   evictAfterTicks: 400
   joinPatienceTicks: 300
-workload: { kind: zipf, level: linearizable, clients: 5, keys: 4, operations: 500, reads: 3/4, think: 8, coordinator: one }
+workload: { kind: zipf, level: linearizable, clients: 5, keys: 4, operations: 600, reads: 3/4, lists: 1/6, think: 8, coordinator: one }
 faults:
   - { at: 50, clock: { host: n2, drift: 26/25 } }
   - { at: 50, clock: { host: n3, drift: 24/25 } }

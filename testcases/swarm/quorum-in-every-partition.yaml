@@ -8,7 +8,7 @@ swarm:
   faults: [crash, pause, slow, partition, flapping, primary, isolate, oneWay, clog, loss, duplicate, reorder, clock, disk, swizzle]
 settings: { suspectAfterTicks: 400, removeAfterTicks: 100000,
   bootLikeServer: on, retireIntervalTicks: 250, maxClockSkewTicks: 500 }
-workload: { kind: registers, clients: 4, keys: 3, operations: 240, think: 15 }
+workload: { kind: registers, clients: 4, keys: 3, operations: 300, lists: 1/5, think: 15 }
 heal: 2500
 converge: 1500
 expect:

@@ -44,6 +44,8 @@ export interface BatchedRequest {
   readonly request: RequestId;
   readonly operation: Operation;
   readonly timeouts?: ClientTimeouts | undefined;
+  /** A read fails if a replica has a longer value. */
+  readonly maxCharacters?: number | undefined;
 }
 
 /** A client's request to watch keys. */

@@ -1,5 +1,6 @@
 import { compareText } from '../lib/order.ts';
 import type { Key } from './ids.ts';
+import type { StoredRecord } from './record.ts';
 import type { Version } from './version.ts';
 
 /** A request for one page of keys: those that start with `prefix` and follow `after` in code-unit order. */
@@ -39,8 +40,13 @@ export type KeyPage =
   /** Some range of the ring has no quorum, so the listing could be incomplete. */
   | { readonly kind: 'failed'; readonly reason: 'unavailable' };
 
-/** Returns the newest version found for a listed key. */
-export type GetVersion = (key: Key) => Version | undefined;
+/** Returns what the coordinator of a listing knows about a key of the page. */
+export type GetScanResult = (key: Key) => {
+  /** Only with `tombstones: 'undecided'`: no quorum has shown the newest version, so a read must settle the key. */
+  readonly isDisputed: boolean;
+  /** The coordinator's own record, if it has the newest version and the key is not disputed. */
+  readonly localRecord: StoredRecord | undefined;
+};
 
 /** A key as reported by one replica. */
 export interface ListedKey {

@@ -16,6 +16,7 @@ import { FIRST_PROBE_ID } from '../../sim/scenario/workload.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import type { CheckerInput } from './checker-input.ts';
 import type { ClientHistory } from './client-history.ts';
+import { listHistoriesWithPages } from './listed-reads.ts';
 
 /**
  * The models that each consistency level guarantees for a key, as long as membership is stable and a majority
@@ -41,6 +42,20 @@ const STRONGEST_MODEL_BUDGET: Budget = { steps: 2_000_000, words: 1 << 22 };
  * linearizability, and `promised` to whatever the operations' consistency levels guarantee.
  */
 export function checkRegister(run: CheckerInput): Judgement {
+  const judgement = checkHistory(run);
+  // `convergent` judges only the final reads.
+  if (judgement.verdict.kind === 'broken' || run.wanted === 'convergent') return judgement;
+  let doubt: Judgement | undefined;
+  for (const clients of listHistoriesWithPages(run)) {
+    const { verdict } = checkHistory({ ...run, clients });
+    const withPages = { verdict, seen: 'with listed keys and values counted as reads' };
+    if (verdict.kind === 'broken') return withPages;
+    if (verdict.kind === 'undecided' && verdict.vacuous !== true) doubt ??= withPages;
+  }
+  return judgement.verdict.kind === 'undecided' ? judgement : (doubt ?? judgement);
+}
+
+function checkHistory(run: CheckerInput): Judgement {
   if (run.wanted === 'promised') return checkByLevels(run);
   const models = parseModels(run.wanted);
   if (models === undefined) return { verdict: undecided(`no model is called ${run.wanted}`), seen: '' };

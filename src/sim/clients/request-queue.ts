@@ -4,6 +4,7 @@ import type { BatchedRequest, ClientInput } from '../../base/model/client-input.
 import { type RequestId, requestId } from '../../base/model/ids.ts';
 import type { KeyPage, Listing } from '../../base/model/listing.ts';
 import { type Operation, type OperationResult, writtenValue } from '../../base/model/operation.ts';
+import type { StoredRecord } from '../../base/model/record.ts';
 import type { WatchEvent } from '../../base/model/watch-event.ts';
 import type { Act } from '../scenario/act.ts';
 import type { Served } from '../trace/event.ts';
@@ -127,7 +128,11 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServingNode>
       listing,
       client,
     });
-    this.#sendToNode(host, { kind: 'requested-keys', request, listing });
+    this.#sendToNode(host, {
+      kind: 'requested-keys',
+      request,
+      listing: { ...listing, tombstones: 'undecided' },
+    });
   }
 
   openWatch(hostNumber: number, watchId: number, { client, ...request }: WatchRequest): void {
@@ -223,13 +228,14 @@ export class RequestQueue implements ClientsWorld, ExternalRequests<ServingNode>
     if (client !== undefined) this.#clients?.handleReply(client, request, outcome);
   }
 
-  replyKeys(host: Host, request: RequestId, page: KeyPage): void {
+  replyKeys(host: Host, request: RequestId, page: KeyPage, records?: readonly StoredRecord[]): void {
     this.#recorder.recordRare({
       kind: 'keys-replied',
       tick: this.now,
       node: this.getNode(host),
       request,
       page,
+      ...(records && { records }),
     });
     const client = this.#removeRequest(host, request);
     if (client !== undefined) this.#clients?.handlePage(client, request, page);

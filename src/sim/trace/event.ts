@@ -122,7 +122,13 @@ export type ClientEvent =
       readonly listing: Listing;
       readonly client: number;
     }
-  | { readonly kind: 'keys-replied'; readonly request: RequestId; readonly page: KeyPage }
+  | {
+      readonly kind: 'keys-replied';
+      readonly request: RequestId;
+      readonly page: KeyPage;
+      /** The values that a server would list without reading them again. */
+      readonly records?: readonly StoredRecord[];
+    }
   /** A client starts watching keys. The ID `watch` is unique within the run. */
   | {
       readonly kind: 'watch-opened';

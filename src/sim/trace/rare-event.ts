@@ -7,7 +7,7 @@ import type { PlacedRecord, SimulatorEvent, UncodedField } from './event.ts';
 import { node, request } from './fields/ids.ts';
 import { listing, selection, watchPosition } from './fields/listing.ts';
 import { keyPage, operation, outcome, watchEvent } from './fields/operation.ts';
-import { RECORD_FIELDS, value } from './fields/record.ts';
+import { RECORD_FIELDS, storedRecord, value } from './fields/record.ts';
 import { formatListing, formatSelection } from './format/listing.ts';
 import { formatProgramBody } from './format/name.ts';
 import { formatOperation, formatOutcome, formatWatchEvent } from './format/operation.ts';
@@ -118,7 +118,7 @@ export const RARE_EVENTS: VariantTable<SimulatorEvent, UncodedField, [Wording]> 
   },
   'keys-replied': {
     code: 25,
-    fields: { request, page: keyPage },
+    fields: { request, page: keyPage, records: optional(list(storedRecord)) },
     format: (event, wording) => {
       const resultText = event.page.kind === 'ok' ? `${event.page.keys.length} keys` : event.page.reason;
       return `${wording.name(event.node)} replies to listing ${event.request}: ${resultText}`;

@@ -50,7 +50,7 @@ interface Page {
   readonly next: Key | undefined;
 }
 
-function collectPages(trace: StoreTrace): readonly Page[] {
+export function collectPages(trace: StoreTrace): readonly Page[] {
   const requests = new Map<number, IndexedEvent<ListRequestEvent>>();
   const pages: Page[] = [];
   for (const { position, event } of trace.listings) {
@@ -127,7 +127,7 @@ function checkPageStructure(page: Page): TraceWitness | undefined {
 }
 
 /** Returns true if the key has the requested prefix and lies in the page's range, (`after`, `next`]. */
-function isWithin({ requested, next }: Page, key: Key): boolean {
+export function isWithin({ requested, next }: Page, key: Key): boolean {
   const { prefix, after } = requested.event.listing;
   if (!key.startsWith(prefix) || (after !== undefined && compareText(key, after) <= 0)) return false;
   return next === undefined || compareText(key, next) <= 0;

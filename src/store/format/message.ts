@@ -17,6 +17,7 @@ import type { Message, SingleMessage } from '../node/message.ts';
 import { LEGACY_MESSAGE_HASHES } from './legacy-hashes.ts';
 import { MEMBERSHIP_MESSAGES } from './messages/membership.ts';
 import { OWNERSHIP_MESSAGES } from './messages/ownership.ts';
+import { READ_LIMIT_MESSAGES } from './messages/read-limits.ts';
 import { REPAIR_MESSAGES } from './messages/repair.ts';
 import { REQUEST_MESSAGES } from './messages/requests.ts';
 import { WATCH_AND_CACHE_MESSAGES } from './messages/watch-and-cache.ts';
@@ -24,7 +25,7 @@ import { WATCH_AND_CACHE_MESSAGES } from './messages/watch-and-cache.ts';
 /** The definitions of the store's messages, in the four groups that the dashboard's diagram can filter by. */
 export const MESSAGE_FAMILIES = {
   members: MEMBERSHIP_MESSAGES,
-  operations: { ...REQUEST_MESSAGES, ...WATCH_AND_CACHE_MESSAGES },
+  operations: { ...REQUEST_MESSAGES, ...WATCH_AND_CACHE_MESSAGES, ...READ_LIMIT_MESSAGES },
   repair: REPAIR_MESSAGES,
   ownership: OWNERSHIP_MESSAGES,
 };

@@ -1,5 +1,5 @@
 import type { NodeId, RequestId } from '../../base/model/ids.ts';
-import type { GetVersion, KeyPage } from '../../base/model/listing.ts';
+import type { GetScanResult, KeyPage } from '../../base/model/listing.ts';
 import type { OperationResult } from '../../base/model/operation.ts';
 import type { Ticks } from '../../base/model/time.ts';
 import type { WatchEvent } from '../../base/model/watch-event.ts';
@@ -31,13 +31,13 @@ export interface Effects {
    * durable, the driver deletes those entries and delivers a `snapshotted` input.
    */
   snapshot(upTo: number, entries: Iterable<LogEntry>): void;
-  /** Replies to a client operation. */
-  reply(request: RequestId, result: OperationResult): void;
   /**
-   * Replies to a `requested-keys` input.
-   * @param getVersion returns the newest version of a listed key that the quorum reported
+   * Replies to a client operation.
+   * @param oversize the length of the value, if a read has failed because of its `maxCharacters`
    */
-  replyKeys(request: RequestId, page: KeyPage, getVersion?: GetVersion): void;
+  reply(request: RequestId, result: OperationResult, oversize?: number): void;
+  /** Replies to a `requested-keys` input. A page that has not failed comes with `getResult`. */
+  replyKeys(request: RequestId, page: KeyPage, getResult?: GetScanResult): void;
   /**
    * Sends a watch event to its client. Watches are flow-controlled: a `changed` event uses one of the credits
    * granted by `watch-wanted`, and a `reached` event is free.

@@ -1,5 +1,5 @@
 import type { ClientInput } from '../../base/model/client-input.ts';
-import type { NodeId } from '../../base/model/ids.ts';
+import type { NodeId, RequestId } from '../../base/model/ids.ts';
 import type { Tick } from '../../base/model/time.ts';
 import type { Message } from './message.ts';
 import type { RingAction } from './ownership/ring-action.ts';
@@ -18,6 +18,8 @@ export type Input =
   /** A timer has fired. */
   | { readonly kind: 'elapsed'; readonly now: Tick; readonly timer: Timer }
   | (ClientInput & { readonly now: Tick })
+  /** Nobody waits for these reads and listings any longer. They get no reply. */
+  | { readonly kind: 'cancelled'; readonly now: Tick; readonly requests: readonly RequestId[] }
   /** An operator requests a change of the ring. */
   | { readonly kind: 'ring-change-requested'; readonly now: Tick; readonly change: RingChangeRequest }
   /** An operator cancels, halts or resumes the pending change. `Node.ringActionOutcome` shows the result. */

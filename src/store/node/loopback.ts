@@ -1,7 +1,7 @@
 import { missing } from '../../base/lib/assert.ts';
 import type { NodeId, RequestId } from '../../base/model/ids.ts';
-import type { GetVersion, KeyPage } from '../../base/model/listing.ts';
-import type { OperationResult } from '../../base/model/operation.ts';
+import type { GetScanResult, KeyPage } from '../../base/model/listing.ts';
+import { type OperationResult, UNAVAILABLE } from '../../base/model/operation.ts';
 import type { Ticks } from '../../base/model/time.ts';
 import type { WatchEvent } from '../../base/model/watch-event.ts';
 import type { Effects } from './effect.ts';
@@ -9,17 +9,19 @@ import type { LogEntry } from './log-entry.ts';
 import type { Message } from './message.ts';
 import type { Note } from './note.ts';
 import { Outbox } from './outbox.ts';
+import { ReadLimits } from './replication/read-limits.ts';
 import type { Timer } from './timer.ts';
 
 /**
  * Wraps the driver's `Effects` for the components of a `Node`. It queues messages that the node sends to
- * itself instead of passing them to the network, stamps outgoing messages with the current epoch, and can
- * batch them. All other effects are forwarded unchanged.
+ * itself instead of passing them to the network, stamps outgoing messages with the current epoch, applies
+ * the limits of reads, and can batch messages. All other effects are forwarded unchanged.
  */
 export class Loopback implements Effects {
   readonly #self: NodeId;
   /** Messages that the node has sent to itself. `Node` drains this queue before the step ends. */
   readonly messagesToSelf: Message[] = [];
+  readonly readLimits = new ReadLimits();
   readonly #outbox = new Outbox();
   #isBatching = false;
   /** Adds the current epoch to a message. Undefined if epoch fencing is off. */
@@ -45,8 +47,9 @@ export class Loopback implements Effects {
     this.#outbox.sendAll((to, message) => this.send(to, message));
   }
 
-  send(to: NodeId, message: Message): void {
-    if (to !== this.#self) this.onSend?.(to, message);
+  send(to: NodeId, original: Message): void {
+    if (to !== this.#self) this.onSend?.(to, original);
+    const message = this.readLimits.wrap(original);
     if (this.#isBatching) {
       this.#outbox.add(to, message);
       return;
@@ -78,12 +81,16 @@ export class Loopback implements Effects {
     this.#currentEffects().snapshot(upTo, entries);
   }
 
-  reply(request: RequestId, result: OperationResult): void {
-    this.#currentEffects().reply(request, result);
+  reply(request: RequestId, result: OperationResult, oversize?: number): void {
+    const limit = this.readLimits.remove(request);
+    // No replica has checked a value that comes from this node's cache.
+    if (limit !== undefined && result.kind === 'ok' && (result.value?.length ?? 0) > limit)
+      this.#currentEffects().reply(request, UNAVAILABLE, result.value?.length);
+    else this.#currentEffects().reply(request, result, oversize);
   }
 
-  replyKeys(request: RequestId, page: KeyPage, getVersion?: GetVersion): void {
-    this.#currentEffects().replyKeys(request, page, getVersion);
+  replyKeys(request: RequestId, page: KeyPage, getResult?: GetScanResult): void {
+    this.#currentEffects().replyKeys(request, page, getResult);
   }
 
   deliver(watch: RequestId, event: WatchEvent): void {

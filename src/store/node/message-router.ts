@@ -1,4 +1,5 @@
-import type { Key, NodeId } from '../../base/model/ids.ts';
+import type { Key, NodeId, RequestId } from '../../base/model/ids.ts';
+import { UNAVAILABLE } from '../../base/model/operation.ts';
 import type { Tick } from '../../base/model/time.ts';
 import type { Effects } from './effect.ts';
 import { scanKeys } from './listing/scan-keys.ts';
@@ -6,8 +7,10 @@ import type { MembershipMessage } from './membership/membership-message.ts';
 import type { CacheMessage, Message, SingleMessage } from './message.ts';
 import type { NodeParts } from './node-parts.ts';
 import type { OwnershipMessage } from './ownership/ownership-message.ts';
+import type { ReadLimits } from './replication/read-limits.ts';
 import type { TargetIncarnations } from './replication/target-incarnations.ts';
 import { findTargetIncarnation, UNKNOWN_INCARNATION } from './replication/target-incarnations.ts';
+import { createTimerId } from './timer.ts';
 
 /** All messages about records, as opposed to membership and ring ownership. */
 type ReplicaMessage = Exclude<SingleMessage, OwnershipMessage | MembershipMessage> &
@@ -22,12 +25,14 @@ export class MessageRouter {
   readonly #id: NodeId;
   readonly #incarnation: number;
   readonly #parts: NodeParts;
+  readonly #readLimits: ReadLimits;
   readonly #canAnswerFor = (key: Key): boolean => this.#parts.relearning.canAnswerFor(key);
 
-  constructor(id: NodeId, incarnation: number, parts: NodeParts) {
+  constructor(id: NodeId, incarnation: number, parts: NodeParts, readLimits: ReadLimits) {
     this.#id = id;
     this.#incarnation = incarnation;
     this.#parts = parts;
+    this.#readLimits = readLimits;
   }
 
   receive(from: NodeId, message: ReplicaMessage, now: Tick, effects: Effects): void {
@@ -72,6 +77,16 @@ export class MessageRouter {
         return parts.stabilizer.onRecordArrived(message.record.key, message.replicas, now, effects);
       case 'store':
         return this.#handleStore(from, message, now, effects);
+      case 'limited': {
+        const { request, read, maxCharacters } = message;
+        const characters = parts.store.getDurable(read.key)?.value?.length ?? 0;
+        if (characters <= maxCharacters) return this.receive(from, read, now, effects);
+        return effects.send(from, { kind: 'oversized', request, characters });
+      }
+      case 'oversized':
+        if (this.#readLimits.remove(message.request) === undefined) return;
+        this.cancelReads([message.request], now, effects);
+        return effects.reply(message.request, UNAVAILABLE, message.characters);
       // Key listings.
       case 'scan':
       case 'scan-range':
@@ -128,6 +143,18 @@ export class MessageRouter {
     }
   }
 
+  /** Makes the components forget reads and listings, so that replies to them are dropped. */
+  cancelReads(requests: readonly RequestId[], now: Tick, effects: Effects): void {
+    const { dispatcher, lister, caching } = this.#parts;
+    for (const request of requests) {
+      this.#readLimits.remove(request);
+      lister.cancel(request);
+      caching?.cache.cancel(request);
+      dispatcher.cancel(request, now, effects);
+      effects.cancelTimer(createTimerId('operation', request));
+    }
+  }
+
   #sendDate(to: NodeId, askedAt: Tick, now: Tick, effects: Effects): void {
     const { clock, clockComparison, relearning } = this.#parts;
     const date = clock.wall.readUnconfirmed(now);
@@ -148,16 +175,16 @@ export class MessageRouter {
     now: Tick,
     effects: Effects,
   ): void {
-    const { relearning, store, clock } = this.#parts;
+    const { relearning, store, clock, caching } = this.#parts;
     // A listing covers all keys, so a replica that may have lost any of them must stay silent.
     if (!relearning.canAnswerForAll) return;
-    if (this.#parts.ownership?.isForming) return;
+    if (this.#parts.ownership?.isForming || caching?.directory.mayReply(now) === false) return;
     const listing = message.kind === 'scan' ? message.listing : { ...message.listing, range: message.range };
-    effects.send(from, {
-      kind: 'scanned',
-      request: message.request,
-      ...scanKeys(store, listing, clock.wall.read(now)),
-    });
+    const scanned = scanKeys(store, listing, clock.wall.read(now));
+    // Like a read, the reply waits while a cache may still serve the previous version of a key.
+    const keys = scanned.keys.filter(({ key }) => caching?.directory.isRevoking(key)).map(({ key }) => key);
+    const reply: Message = { kind: 'scanned', request: message.request, ...scanned };
+    store.log.sendWithoutSync({ to: from, message: reply, keys }, effects);
   }
 
   #handleCacheMessage(from: NodeId, message: CacheMessage, now: Tick, effects: Effects): void {

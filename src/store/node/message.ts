@@ -7,6 +7,7 @@ import type { Selection } from '../../base/model/watch-event.ts';
 import type { ClockMessage } from './clock/clock-message.ts';
 import type { MembershipMessage } from './membership/membership-message.ts';
 import type { OwnershipMessage } from './ownership/ownership-message.ts';
+import type { ReadLimitMessage } from './replication/read-limits.ts';
 import type { TargetIncarnations } from './replication/target-incarnations.ts';
 
 /**
@@ -45,6 +46,7 @@ export type SingleMessage =
   | MembershipMessage
   | OwnershipMessage
   | RequestMessage
+  | ReadLimitMessage
   | WatchMessage
   | CacheMessage
   | ClockMessage
@@ -178,6 +180,9 @@ type RequestMessage =
       readonly keys: readonly ListedKey[];
       readonly done: boolean;
     };
+
+/** A request whose reply carries a value. */
+export type ValueRequest = Extract<RequestMessage | CacheMessage, { kind: 'fetch' | 'prepare' | 'borrow' }>;
 
 /** Messages between the coordinator of a watch and the members that report changes to it. */
 export type WatchMessage =
@@ -345,6 +350,7 @@ export const KINDS_WITH_EPOCH: ReadonlySet<Message['kind']> = new Set<Message['k
   'replicated',
   'fetch',
   'fetched',
+  'limited',
   'store',
   'stored',
   'unheard',

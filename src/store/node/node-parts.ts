@@ -206,7 +206,7 @@ function createCoordinatorParts(
           wallClock,
           readUncached,
         });
-  const lister = new KeyLister(settings, view);
+  const lister = new KeyLister(settings, view, store);
   const watches = new Watches({ incarnation, settings, view, store, wallClock });
   const resender =
     settings.resendIntervalTicks > 0

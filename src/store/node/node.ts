@@ -63,7 +63,7 @@ export class Node {
       clockAllowsJoin: () => this.#parts.clockComparison?.allowsJoin ?? true,
       hasHandedOver: () => this.#hasHandedOver(),
     });
-    this.#router = new MessageRouter(id, incarnation, this.#parts);
+    this.#router = new MessageRouter(id, incarnation, this.#parts, this.#effects.readLimits);
     const { resender } = this.#parts;
     if (resender !== undefined)
       this.#effects.onSend = (to, message) => resender.onSent(to, message, this.#now, this.#effects);
@@ -257,6 +257,8 @@ export class Node {
         this.#beginBatch();
         for (const request of input.requests) this.#handleRequest(request, input.now);
         return this.#sendBatch();
+      case 'cancelled':
+        return this.#router.cancelReads(input.requests, input.now, effects);
       case 'watched':
       case 'watch-wanted':
       case 'unwatched':
@@ -282,12 +284,13 @@ export class Node {
     }
   }
 
-  #handleRequest({ request, operation, timeouts }: BatchedRequest, now: Tick): void {
+  #handleRequest({ request, operation, timeouts, maxCharacters }: BatchedRequest, now: Tick): void {
     const { relearning, caching, dispatcher } = this.#parts;
     const effects = this.#effects;
     if (!relearning.knowsRing || this.isForming || this.#lacksOwners(operation, now))
       return effects.reply(request, UNAVAILABLE);
     if (!dispatcher.isAllowedByClock(operation)) return effects.reply(request, UNAVAILABLE);
+    if (maxCharacters !== undefined) effects.readLimits.add(request, maxCharacters);
     if (operation.kind !== 'read') caching?.cache.onWriteStarted(operation.key);
     else if (caching?.cache.read(request, operation, now, effects) === true) return;
     dispatcher.start(request, operation, now, effects, timeouts);

@@ -120,6 +120,7 @@ export class LiveNode {
     this.memberHealth = new MemberHealth(folder.nodeId);
     this.addressBook = new AddressBook(folder.peers.filter((peer) => peer.node !== folder.nodeId));
     this.mesh = this.#createMesh();
+    this.requestQueue.peers = this.mesh;
     this.ringMembership = new RingMembership(this, folder.removalMarker, options.log);
     this.diskStall = new StallDetector(options.log);
     this.#groupCommit = this.#createGroupCommit();

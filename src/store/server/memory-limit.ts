@@ -160,6 +160,8 @@ export class MemoryLimit {
       case 'prepare':
       case 'offer':
         return this.#isBacklogFull ? undefined : message;
+      case 'limited':
+        return this.#dropWritesOfSingle(message.read) && message;
       case 'replicate':
       case 'accept':
       case 'hint':

@@ -1,6 +1,6 @@
 import type { NodeId, Ticks, Timer } from '../../base/lib/numbers.ts';
 import type { RequestId } from '../../base/model/ids.ts';
-import type { KeyPage } from '../../base/model/listing.ts';
+import type { GetScanResult, KeyPage } from '../../base/model/listing.ts';
 import type { OperationResult } from '../../base/model/operation.ts';
 import type { WatchEvent } from '../../base/model/watch-event.ts';
 import type { RequestQueue } from '../../sim/clients/request-queue.ts';
@@ -76,8 +76,10 @@ export class StoreEffects implements Effects {
     this.#requests.reply(this.#host, request, result);
   }
 
-  replyKeys(request: RequestId, page: KeyPage): void {
-    this.#requests.replyKeys(this.#host, request, page);
+  replyKeys(request: RequestId, page: KeyPage, getResult?: GetScanResult): void {
+    const records =
+      page.kind === 'ok' ? page.keys.flatMap((key) => getResult?.(key).localRecord ?? []) : undefined;
+    this.#requests.replyKeys(this.#host, request, page, records);
   }
 
   deliver(watch: RequestId, event: WatchEvent): void {

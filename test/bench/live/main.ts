@@ -8,6 +8,7 @@ import { BUNDLE, CONTESTANTS, type ContestantName, openBare, openOrrery } from '
 import { type DiskUse, measureDiskUse } from './disk-use.ts';
 import { type Kill, measureKills } from './kill.ts';
 import { LoadProcess } from './load-process.ts';
+import { compareReadsOfManyKeys } from './many-keys.ts';
 import { measureOpenLoops, type OpenLoop } from './overload.ts';
 import { measureRates, type Rate } from './rates.ts';
 import { compareRates, compareRingChanges } from './released.ts';
@@ -24,7 +25,8 @@ const HELP = `make bench-live BENCH='…': a cluster of three beside what else i
 
 --only memory,log     contestants: ${Object.keys(CONTESTANTS).join(', ')}
 --parts rates          parts: rates, times, txn, etcd, kill, open, soak, ring, disk; year, by itself;
-                       released-rates and released-ring, beside the last release, which is built from git
+                       released-rates and released-ring, beside the last release, which is built from git;
+                       many-keys, beside 0.8.0
 --workloads lock       of the part etcd: those whose name matches
 --connections 50,200   of the closed loops
 --rounds 3 --seconds 2 how often each is measured in turn with the bare server, and how long
@@ -125,6 +127,7 @@ async function measureAll(): Promise<void> {
     for await (const change of compareRingChanges(Math.min(...keyCounts), load))
       addRow(releasedRingChanges, change, table.ringChangeLine);
   }
+  if (parts.includes('many-keys')) for await (const line of compareReadsOfManyKeys()) print(line);
   report({
     rates,
     times,

@@ -11,6 +11,7 @@ const RELEASES = {
   '0.6.0': { commit: 'e0c4c5c3', protoFolder: 'src/store/server/grpc' },
   '0.7.0': { commit: '61416b0b', protoFolder: 'src/store/server/grpc' },
   '0.8.0': { commit: '3e1aad5c', protoFolder: 'src/store/server/grpc' },
+  '0.9.0': { commit: '82fb058e', protoFolder: 'src/store/server/grpc' },
 };
 /** A node needs neither the compiler's output, nor the tracer, nor the player. */
 const OMITTED_TARGETS = ['node_modules/.package-lock.json', 'dist/.sources', 'dist/.pace', 'dist/report.js'];

@@ -44,7 +44,7 @@ function startLoad(t: ExecutionContext, { address }: ShippedCluster) {
   return { expected, committed, stop, waitForWrites };
 }
 
-for (const version of ['0.6.0', '0.7.0', '0.8.0'] as const)
+for (const version of ['0.6.0', '0.7.0', '0.8.0', '0.9.0'] as const)
   for (const storage of STORAGES)
     test.serial(
       `${storage}: an upgrade from ${version} under load, its rollback and a second upgrade lose nothing`,

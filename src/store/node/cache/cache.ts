@@ -142,6 +142,10 @@ export class Cache {
     for (const key of keys) this.#prefetch(key, now, effects, { refresh: false });
   }
 
+  cancel(request: RequestId): void {
+    this.#queries.delete(request);
+  }
+
   /** Called when a query times out. Falls back to a normal read. */
   onQueryTimeout(request: RequestId, now: Tick, effects: Effects): void {
     const query = this.#queries.get(request);

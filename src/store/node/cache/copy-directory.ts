@@ -120,6 +120,10 @@ export class CopyDirectory {
     this.#finishRevocationIfDone(key, revocation, effects);
   }
 
+  isRevoking(key: Key): boolean {
+    return this.#revocations.has(key);
+  }
+
   /** Queues the reply and returns true if leases on any of its keys are being revoked. */
   delayIfRevoking(acknowledgement: Acknowledgement): boolean {
     for (const key of acknowledgement.keys ?? []) {

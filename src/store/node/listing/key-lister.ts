@@ -2,9 +2,11 @@ import type { Key, NodeId, RequestId } from '../../../base/model/ids.ts';
 import type { RangeListing } from '../../../base/model/listing.ts';
 import { UNAVAILABLE } from '../../../base/model/operation.ts';
 import { type Ticks, ticks } from '../../../base/model/time.ts';
-import type { Version } from '../../../base/model/version.ts';
+import { compareVersion, type Version } from '../../../base/model/version.ts';
 import type { Effects } from '../effect.ts';
 import type { Message } from '../message.ts';
+import { buildQuorum } from '../replication/key-quorum.ts';
+import type { RecordStore } from '../replication/record-store.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import { createTimerId } from '../timer.ts';
@@ -16,7 +18,7 @@ const MAX_ROUNDS = 16;
 
 /** A page that is being filled. */
 interface OpenPage {
-  /** The keys of earlier rounds, in order, with their newest versions. */
+  /** The keys of earlier rounds, in order, with their newest versions. A disputed key has none. */
   readonly versionByKey: Map<Key, Version | undefined>;
   readonly finishedRounds: number;
   readonly round: PendingListing;
@@ -30,11 +32,17 @@ interface OpenPage {
 export class KeyLister {
   readonly #settings: Settings;
   readonly #view: RingView;
+  readonly #store: RecordStore;
   readonly #pages = new Map<RequestId, OpenPage>();
 
-  constructor(settings: Settings, view: RingView) {
+  constructor(settings: Settings, view: RingView, store: RecordStore) {
     this.#settings = settings;
     this.#view = view;
+    this.#store = store;
+  }
+
+  cancel(request: RequestId): void {
+    this.#pages.delete(request);
   }
 
   isHandling(request: RequestId): boolean {
@@ -62,9 +70,17 @@ export class KeyLister {
     const members = [...this.#view.members] as NodeId[];
     const { currentRing, quorum } = this.#view;
     const settings = { replicas: this.#settings.replicas, quorum };
+    const isJointQuorum = (key: Key, nodes: readonly NodeId[]): boolean =>
+      buildQuorum(this.#view, key, 'quorum').isReachedBy(nodes);
     this.#pages.set(request, {
       ...progress,
-      round: new PendingListing(listing, currentRing, settings, members),
+      round: new PendingListing(
+        listing,
+        currentRing,
+        settings,
+        members,
+        this.#view.epoch?.target && isJointQuorum,
+      ),
     });
     const { range, ...plainListing } = listing;
     const message: Message =
@@ -127,8 +143,10 @@ export class KeyLister {
 
   #reply(request: RequestId, { versionByKey }: OpenPage, next: Key | undefined, effects: Effects): void {
     this.#close(request, effects);
-    effects.replyKeys(request, { kind: 'ok', keys: [...versionByKey.keys()], next }, (key) =>
-      versionByKey.get(key),
-    );
+    effects.replyKeys(request, { kind: 'ok', keys: [...versionByKey.keys()], next }, (key) => {
+      const [version, record] = [versionByKey.get(key), this.#store.getDurable(key)];
+      const isNewest = version && record && compareVersion(record.version, version) === 0;
+      return { isDisputed: version === undefined, localRecord: isNewest ? record : undefined };
+    });
   }
 }

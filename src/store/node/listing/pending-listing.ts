@@ -7,10 +7,12 @@ import type { Ring } from '../ring/ring.ts';
 import type { Settings } from '../settings.ts';
 import type { ScannedKeys } from './scan-keys.ts';
 
+type IsQuorum = (key: Key, nodes: readonly NodeId[]) => boolean;
+
 /**
  * The coordinator's state for one round of a listing. It is complete once a quorum of replicas has replied
  * for every arc (key range) of the ring. A key is accepted only from its own replicas, and its newest version
- * decides whether it exists, so the result matches a quorum read of each key.
+ * decides whether it exists. That matches a quorum read of each key whose newest version a quorum has shown.
  */
 export class PendingListing {
   readonly listing: RangeListing;
@@ -19,18 +21,22 @@ export class PendingListing {
   readonly #settings: Pick<Settings, 'replicas' | 'quorum'>;
   readonly #repliedMembers = new Set<NodeId>();
   readonly #awaitedMembers: Set<NodeId>;
-  readonly #newestByKey = new Map<Key, ListedKey & { readonly replicaCount: number }>();
+  readonly #newestByKey = new Map<Key, ListedKey & { readonly holders: NodeId[] }>();
+  readonly #isQuorum: IsQuorum;
   /** The earliest key at which a reply was truncated, if any. Results are complete only up to it. */
   #completeUpTo: Key | undefined;
   /** How many leading arcs of the ring already have a quorum of replies. */
   #coveredArcCount = 0;
 
+  /** @param isQuorum the rule while a ring change is pending, when a quorum of `ring` is not enough */
   constructor(
     listing: RangeListing,
     ring: Ring,
     settings: Pick<Settings, 'replicas' | 'quorum'>,
     members: Iterable<NodeId>,
+    isQuorum: IsQuorum = (_, nodes) => nodes.length >= settings.quorum,
   ) {
+    this.#isQuorum = isQuorum;
     this.listing = listing;
     this.#compare = getKeyOrder(listing);
     this.#ring = ring;
@@ -59,8 +65,10 @@ export class PendingListing {
     this.#awaitedMembers.delete(member);
   }
 
+  /** Returns the newest version of a key, or undefined if the key is disputed (see `GetScanResult`). */
   getVersion(key: Key): Version | undefined {
-    return this.#newestByKey.get(key)?.version;
+    const { version, holders = [] } = this.#newestByKey.get(key) ?? {};
+    return this.listing.tombstones === 'undecided' && !this.#isQuorum(key, holders) ? undefined : version;
   }
 
   /** Returns the page if it is complete, a failure if it never can be, and otherwise undefined. */
@@ -74,9 +82,9 @@ export class PendingListing {
     const order = newestSoFar === undefined ? 1 : compareVersion(listedKey.version, newestSoFar.version);
     if (order < 0 || !this.#ring.preferenceList(listedKey.key, this.#settings.replicas).includes(from))
       return;
-    const { key, version, live } = order === 0 ? (newestSoFar ?? listedKey) : listedKey;
-    const replicaCount = 1 + (order === 0 ? (newestSoFar?.replicaCount ?? 0) : 0);
-    this.#newestByKey.set(key, { key, version, live, replicaCount });
+    const { key, version, live } = listedKey;
+    if (order === 0) newestSoFar?.holders.push(from);
+    else this.#newestByKey.set(key, { key, version, live, holders: [from] });
   }
 
   /** Resumes at the first arc that lacked a quorum, since an arc never loses its quorum. */
@@ -97,11 +105,9 @@ export class PendingListing {
     const completeKeys = [...this.#newestByKey.values()]
       .filter(({ key }) => completeUpTo === undefined || this.#compare(key, completeUpTo) <= 0)
       .sort((a, b) => this.#compare(a.key, b.key));
-    const { limit, tombstones = 'none' } = this.listing;
-    // How many replicas must show a tombstone for its key to be left out.
-    const hidingCount = { none: 1, undecided: this.#settings.quorum, all: Infinity }[tombstones];
+    const { limit, tombstones } = this.listing;
     const keys = completeKeys
-      .filter(({ live, replicaCount }) => live || replicaCount < hidingCount)
+      .filter(({ key, live }) => live || tombstones === 'all' || this.getVersion(key) === undefined)
       .slice(0, limit)
       .map(({ key }) => key);
     const lastKey = keys[limit - 1];

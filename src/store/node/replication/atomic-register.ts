@@ -78,6 +78,10 @@ export class AtomicRegister {
     this.#continueInConsensus = continueInConsensus;
   }
 
+  cancel(request: RequestId): void {
+    this.#pending.delete(request);
+  }
+
   isHandling(request: RequestId): boolean {
     return this.#pending.get(request) !== undefined;
   }

@@ -94,6 +94,11 @@ export class ConsensusRegister {
     return this.#findByRequest(request) !== undefined;
   }
 
+  cancel(request: RequestId, now: Tick, effects: Effects): void {
+    const proposal = this.#findByRequest(request);
+    if (proposal !== undefined) this.#finish(proposal, 'cancelled', now, effects);
+  }
+
   /** Starts a client operation. */
   start({ request, operation, deadline, extraTicks }: ClientRequest, now: Tick, effects: Effects): void {
     const { id, incarnation } = this.#options;
@@ -370,12 +375,17 @@ export class ConsensusRegister {
   }
 
   /** Forgets the proposal, replies to its client, and starts the operations that are queued for the key. */
-  #finish(proposal: ConsensusProposal, outcome: ProposalOutcome, now: Tick, effects: Effects): void {
+  #finish(
+    proposal: ConsensusProposal,
+    outcome: ProposalOutcome | 'cancelled',
+    now: Tick,
+    effects: Effects,
+  ): void {
     const { key } = proposal.operation;
     this.#proposals.delete(proposal.id);
     effects.cancelTimer(createTimerId('register', proposal.id));
     if (proposal.isRepair) this.#reproposeCallbacks.delete(key);
-    else this.#replyToClient(proposal, outcome, effects);
+    else if (outcome !== 'cancelled') this.#replyToClient(proposal, outcome, effects);
     let next = this.#queue.leave(key, proposal);
     // Client reads only need a query, which does not occupy the queue, so start all reads at the front.
     while (next?.operation.kind === 'read' && !next.isRepair) {

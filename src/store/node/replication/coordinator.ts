@@ -59,6 +59,10 @@ export class Coordinator {
     this.#spareReplicas = settings.readAsksAll ? undefined : new SpareReplicas(view);
   }
 
+  cancel(request: RequestId): void {
+    this.#pending.delete(request);
+  }
+
   isHandling(request: RequestId): boolean {
     return this.#pending.get(request) !== undefined;
   }

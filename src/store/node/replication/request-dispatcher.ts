@@ -127,6 +127,13 @@ export class RequestDispatcher {
     else this.consensus.onFetched(from, message, now, effects);
   }
 
+  /** Ends a read without a reply. The caller cancels its `operation` timer. */
+  cancel(request: RequestId, now: Tick, effects: Effects): void {
+    for (const protocol of [this.coordinator, this.#atomicRegister, this.#singleReads])
+      protocol.cancel(request);
+    this.consensus.cancel(request, now, effects);
+  }
+
   /** Resends all open requests after a ring change. */
   onRingChanged(now: Tick, effects: Effects): void {
     this.coordinator.onRingChanged(effects);

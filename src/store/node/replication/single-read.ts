@@ -36,6 +36,10 @@ export class SingleReads {
     this.#view = view;
   }
 
+  cancel(request: RequestId): void {
+    this.#pending.delete(request);
+  }
+
   isHandling(request: RequestId): boolean {
     return this.#pending.has(request);
   }

@@ -23,6 +23,7 @@ export const CAPABILITIES = {
   transactions: true,
   cellFormat: CELL_FORMAT,
   datesAndFloors: true,
+  readLimits: true,
 };
 
 export function knowsCellFormat(hello: Hello | undefined): boolean {
@@ -50,6 +51,8 @@ export interface Hello extends Handshake {
   readonly cellFormat?: number;
   /** Whether the sender understands `date-wanted` and `retire`. Versions up to 0.5.0 would close the stream. */
   readonly datesAndFloors?: boolean;
+  /** Whether the sender understands `limited`. Versions up to 0.9.0 would close the stream. */
+  readonly readLimits?: boolean;
   /** The sender's `StoredTime.offset`. */
   readonly clockOffset?: number | undefined;
 }

@@ -18,7 +18,7 @@ import { DuplicateNodes, type IsKnownProcess } from './duplicate-nodes.ts';
 import { CAPABILITIES, type Frame, type Hello, knowsCellFormat } from './frame.ts';
 import { createReplyOnBehalf, isUnderstood, translateDate } from './older-peers.ts';
 import { Pipe, SECRET_BYTES } from './pipe.ts';
-import { PeerStream, type StreamListener } from './stream.ts';
+import { type Arrivals, NO_ARRIVALS, PeerStream, type StreamListener } from './stream.ts';
 
 const HOST_AND_PORT = /^[^\s/]+:\d{1,5}$/;
 
@@ -154,6 +154,10 @@ export class Mesh {
 
   isPeerOutOfMemory(peerId: NodeId): boolean {
     return this.#streams.get(peerId)?.isPeerOutOfMemory === true;
+  }
+
+  getArrivals(peerId: NodeId): Readonly<Arrivals> {
+    return this.#streams.get(peerId)?.arrivals ?? NO_ARRIVALS;
   }
 
   /** False for a peer that this process has never met. */

@@ -2,8 +2,13 @@
 import type { Message } from '../../node/message.ts';
 import type { Hello } from './frame.ts';
 
-export function isUnderstood({ kind }: Message, hello: Hello | undefined): boolean {
-  switch (kind) {
+export function isUnderstood(message: Message, hello: Hello | undefined): boolean {
+  switch (message.kind) {
+    case 'bundle':
+      return message.messages.every((part) => isUnderstood(part, hello));
+    case 'limited':
+    case 'oversized':
+      return hello?.readLimits === true;
     case 'scan-range':
       return hello?.scansRanges === true;
     case 'claim':

@@ -38,6 +38,8 @@ export class Pipe {
   #maxFrameBytes = LENGTH_PREFIX_BYTES + SECRET_BYTES;
   /** Time spent on frames since the last break. */
   #busyMs = 0;
+  /** Called when bytes arrive that do not complete a frame. */
+  onPartialFrame: () => void = () => {};
 
   constructor(socket: Socket, onPayload: (payload: Buffer) => void) {
     this.#socket = socket;
@@ -105,7 +107,7 @@ export class Pipe {
   #handleData(chunk: Buffer): void {
     this.#chunks.push(chunk);
     this.#bufferedBytes += chunk.length;
-    if (this.#bufferedBytes < this.#neededBytes) return;
+    if (this.#bufferedBytes < this.#neededBytes) return this.onPartialFrame();
     let unread = this.#chunks.length === 1 ? chunk : Buffer.concat(this.#chunks);
     for (;;) {
       this.#neededBytes =

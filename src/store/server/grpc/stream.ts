@@ -23,6 +23,15 @@ export interface Call {
   on(event: 'error', listener: (error: Error) => void): unknown;
 }
 
+/** When a peer's data last arrived, as `performance.now()` times. */
+export interface Arrivals {
+  anyAt: number;
+  /** For a large frame, or a part of one. */
+  largeAt: number;
+}
+
+export const NO_ARRIVALS: Readonly<Arrivals> = { anyAt: -Infinity, largeAt: -Infinity };
+
 export interface StreamListener {
   /** Called with the peer's handshake. Returns the reason to refuse the peer, or undefined to accept it. */
   readonly onHello: (stream: PeerStream, hello: Hello) => string | undefined;
@@ -54,6 +63,7 @@ export interface PeerStreamOptions {
  */
 export class PeerStream {
   readonly isOutbound: boolean;
+  readonly arrivals: Arrivals = { ...NO_ARRIVALS };
   readonly #call: Call;
   readonly #listener: StreamListener;
   readonly #abortCall: (reason: string) => void;
@@ -114,6 +124,9 @@ export class PeerStream {
   attachPipe(pipe: Pipe): void {
     this.#pipe?.end();
     this.#pipe = pipe;
+    pipe.onPartialFrame = () => {
+      this.arrivals.anyAt = this.arrivals.largeAt = performance.now();
+    };
     if (this.#isClosed) pipe.destroy();
   }
 
@@ -196,6 +209,8 @@ export class PeerStream {
 
   /** Decodes and delivers a batch of messages. The pipe's last ones may arrive after the call has ended. */
   receiveMessages(bytes: Buffer): void {
+    this.arrivals.anyAt = performance.now();
+    if (bytes.length > WINDOW_BYTES) this.arrivals.largeAt = this.arrivals.anyAt;
     const reader = new Reader(bytes);
     try {
       while (!reader.atEnd && !this.#wasAborted) this.#listener.onMessage(this, messageField.read(reader));

@@ -1,7 +1,7 @@
-import type { KeyPage } from '../../../base/model/listing.ts';
 import { type Operation, type OperationResult, UNAVAILABLE } from '../../../base/model/operation.ts';
 import { LIMITS } from '../limits.ts';
 import type { RequestQueue } from '../runtime/request-queue.ts';
+import { listPage } from './list-page.ts';
 import { formatCursor } from './multi-key.ts';
 import { QueryParameters } from './parameters.ts';
 import { badRequest, Problem } from './problem.ts';
@@ -33,13 +33,12 @@ export async function handleDeletePrefix(
   do {
     if (response.destroyed) return;
     const limit = Math.min(KEYS_PER_BATCH, givenLimit - triedCount);
-    const page = await new Promise<KeyPage>((resolve) =>
-      requestQueue.list({ prefix, after, limit }, getClientMs(), resolve),
-    );
-    if (page.kind === 'failed' || performance.now() >= deadline)
+    const listing = { prefix, after, limit };
+    const page = await listPage(requestQueue, response, { listing, level, timeoutMs: getClientMs() });
+    if (typeof page === 'string' || performance.now() >= deadline)
       return sendIncomplete(response, deletedCount, []);
     const results = await Promise.all(
-      page.keys.map((key) =>
+      [...page.entries.keys()].map((key) =>
         submit(
           requestQueue,
           { kind: 'delete', key, ...(level === undefined ? {} : { level }) },

@@ -5,6 +5,11 @@ export function getReadLimit(): number {
   return Math.floor(getHeapStatistics().heap_size_limit / 24);
 }
 
+/** A share up to this part of the limit is small. */
+const SMALL_SHARE = 1 / 64;
+/** Small shares may exceed the limit by this part of it, so that they need not wait behind large ones. */
+const OVERDRAFT = 1 / 8;
+
 interface Waiter {
   readonly bytes: number;
   readonly connection: { readonly destroyed: boolean } | undefined;
@@ -50,8 +55,13 @@ export class ReadBudget {
     }
   }
 
-  /** Waits for room, or to be alone if `bytes` exceed the limit. Fails after `waitMs`, or if the client has left. */
+  /** Waits for room, or to be almost alone if `bytes` exceed the limit. Fails after `waitMs`, or if the client has left. */
   reserve(bytes: number, waitMs: number, connection: Waiter['connection']): Promise<boolean> {
+    const isSmall = bytes <= SMALL_SHARE * this.limitBytes && !connection?.destroyed;
+    if (isSmall && this.#usedBytes + bytes <= (1 + OVERDRAFT) * this.limitBytes) {
+      this.#usedBytes += bytes;
+      return Promise.resolve(true);
+    }
     return new Promise((resolve) => {
       const end = (isGranted: boolean): void => {
         clearTimeout(timer);
@@ -85,6 +95,6 @@ export class ReadBudget {
   }
 
   #fits(bytes: number): boolean {
-    return this.#usedBytes === 0 || this.#usedBytes + bytes <= this.limitBytes;
+    return this.#usedBytes <= OVERDRAFT * this.limitBytes || this.#usedBytes + bytes <= this.limitBytes;
   }
 }

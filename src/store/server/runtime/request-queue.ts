@@ -1,12 +1,12 @@
 import { performance } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { must } from '../../../base/lib/assert.ts';
 import { ChurnMap } from '../../../base/lib/churn-map.ts';
 import type { ClientTimeouts } from '../../../base/model/client-input.ts';
-import type { Key } from '../../../base/model/ids.ts';
 import type { RangeListing } from '../../../base/model/listing.ts';
 import type { Operation, OperationResult } from '../../../base/model/operation.ts';
 import { ticks } from '../../../base/model/time.ts';
+import type { Mesh } from '../grpc/mesh.ts';
+import { NO_ARRIVALS } from '../grpc/stream.ts';
 import type { Tracing } from '../tracing/tracing.ts';
 import { ConcurrencyLimit } from './concurrency-limit.ts';
 import { PauseDetector } from './pause-detector.ts';
@@ -52,7 +52,7 @@ interface QueuedRequest {
 
 /**
  * Sits between the HTTP and gRPC handlers and the node's `Runtime`, and adds deadlines, a concurrency limit
- * and retries to requests for single keys. Batches and listings bypass the limit and are not retried.
+ * and retries to requests for single keys. Listings and reads of many keys use a `ReadSession` instead.
  *
  * An operation that definitely did not happen, because too few replicas were available, is retried until its
  * deadline. A write that may have happened is never retried here.
@@ -72,7 +72,10 @@ export class RequestQueue {
     PAUSE_CHECK_MS,
   ).unref();
   #lastTicket = 0;
+  #longRequestCount = 0;
   #isClosed = false;
+  /** Set by `LiveNode`. */
+  peers: Pick<Mesh, 'listHellos' | 'getArrivals'> = { listHellos: () => [], getArrivals: () => NO_ARRIVALS };
   /** Admission hook, set by `MemoryLimit`. Throws to reject an operation. */
   checkOperation: (operation: Operation) => void = () => {};
   /** Converts an expiry time for a response. Set by `ClockMonitor`. */
@@ -141,43 +144,17 @@ export class RequestQueue {
     else this.#enqueueAttempt(ticket);
   }
 
-  /** Whether the failure detector doubts so many of a key's replicas that a read would only wait for its timeout. */
-  lacksReplicas({ key, level }: Operation): boolean {
-    const core = this.#getRuntime()?.core;
-    if (core === undefined) return false;
-    const { membership } = core;
-    const replicas = core.getReplicas(key);
-    const upCount = replicas.filter(
-      (node) => membership.isMember(node) && !membership.isSuspected(node),
-    ).length;
-    return upCount <= (level === 'one' ? 0 : replicas.length / 2);
+  /** Returns how a new request of several steps reaches the core. A later `close` does not cut it off. */
+  admit(): () => Runtime | undefined {
+    return this.#isClosed ? () => undefined : this.#getRuntime;
   }
 
-  /** Returns a text that is equal for keys with the same replicas. */
-  getReplicaGroup(key: Key): string {
-    return [...(this.#getRuntime()?.core?.getReplicas(key) ?? [])].sort().join();
-  }
-
-  /** Runs independent operations, and replies once for each. Any that miss the timeout are reported as unavailable. */
-  submitMany(
-    operations: readonly Operation[],
-    timeoutMs: number,
-    onReply: (operation: Operation, result: OperationResult) => void,
-  ): void {
-    const runtime = this.#getRuntime();
-    const pending = new Set(operations.keys());
-    const onResult = (index: number, result: OperationResult): void => {
-      if (pending.delete(index)) onReply(must(operations[index], 'operation', index), result);
-      if (pending.size === 0) clearTimeout(timer);
-    };
-    const failPending = (): void => {
-      for (const index of pending) onResult(index, UNAVAILABLE);
-    };
-    const timer = setTimeout(failPending, timeoutMs);
-    if (runtime === undefined || this.#isClosed) return failPending();
-    // A batch is not retried, so its one attempt gets all the time.
-    const total = ticks(Math.floor(timeoutMs));
-    runtime.requestMany(operations, onResult, { attempt: total, total });
+  /** Makes `close` wait for a request of several steps. */
+  keepOpenFor<Result>(request: Promise<Result>): Promise<Result> {
+    this.#longRequestCount += 1;
+    return request.finally(() => {
+      this.#longRequestCount -= 1;
+    });
   }
 
   /**
@@ -188,8 +165,8 @@ export class RequestQueue {
     const timeout =
       clientTimeoutMs === undefined ? undefined : ticks(Math.max(0, Math.floor(clientTimeoutMs)));
     const runtime = this.#getRuntime();
-    if (runtime !== undefined && !this.#isClosed) return runtime.list(listing, onReply, timeout);
-    onReply({ kind: 'failed', reason: 'unavailable' }, /* getLocalRecord */ () => undefined);
+    if (runtime === undefined || this.#isClosed) onReply({ kind: 'failed', reason: 'unavailable' });
+    else runtime.list(listing, onReply, timeout);
   }
 
   /** Rejects new requests and waits up to `timeoutMs` for pending ones. Any that remain get no reply. */
@@ -197,7 +174,8 @@ export class RequestQueue {
     this.#isClosed = true;
     clearInterval(this.#pauseTimer);
     const deadline = performance.now() + timeoutMs;
-    const isBusy = () => this.#pending.size + (this.#getRuntime()?.openRequestCount ?? 0) > 0;
+    const isBusy = () =>
+      this.#pending.size + this.#longRequestCount + (this.#getRuntime()?.openRequestCount ?? 0) > 0;
     while (isBusy() && performance.now() < deadline) await sleep(DRAIN_POLL_MS);
     this.#pending.clear();
     this.#timers.cancelAll();

@@ -1,13 +1,11 @@
 import { performance } from 'node:perf_hooks';
 import { assert } from '../../../base/lib/assert.ts';
 import { ChurnMap } from '../../../base/lib/churn-map.ts';
-import type { ClientTimeouts, WatchOptions } from '../../../base/model/client-input.ts';
-import { type Key, type NodeId, type RequestId, requestId } from '../../../base/model/ids.ts';
-import type { GetVersion, KeyPage, RangeListing } from '../../../base/model/listing.ts';
+import type { BatchedRequest, ClientTimeouts, WatchOptions } from '../../../base/model/client-input.ts';
+import { type NodeId, type RequestId, requestId } from '../../../base/model/ids.ts';
+import type { GetScanResult, KeyPage, RangeListing } from '../../../base/model/listing.ts';
 import type { Operation, OperationResult } from '../../../base/model/operation.ts';
-import type { StoredRecord } from '../../../base/model/record.ts';
-import type { Tick, Ticks } from '../../../base/model/time.ts';
-import { compareVersion } from '../../../base/model/version.ts';
+import { type Tick, type Ticks, ticks } from '../../../base/model/time.ts';
 import type { WatchEvent } from '../../../base/model/watch-event.ts';
 import type { Effects } from '../../node/effect.ts';
 import { GatedNode } from '../../node/identity/gated-node.ts';
@@ -22,6 +20,7 @@ import type { RingAction } from '../../node/ownership/ring-action.ts';
 import type { RingChangeRequest } from '../../node/ownership/ring-change-request.ts';
 import type { Timer } from '../../node/timer.ts';
 import type { FlightRecorder } from '../flight/flight-recorder.ts';
+import { LIMITS } from '../limits.ts';
 import { type Clock, readSystemOffset } from './clock.ts';
 import { Timers } from './timers.ts';
 
@@ -29,10 +28,16 @@ import { Timers } from './timers.ts';
 export type DecisionNote = Extract<Note, { readonly kind: 'operation-decided' }>;
 
 /** Receives the result of an operation, and the core's report on it if there is one. */
-export type ReplyHandler = (result: OperationResult, decision: DecisionNote | undefined) => void;
+export type ReplyHandler = (
+  result: OperationResult,
+  decision: DecisionNote | undefined,
+  oversize?: number,
+) => void;
 
-/** Receives a page of keys. `getLocalRecord` returns a key's record if this node has its newest version. */
-export type ListingHandler = (page: KeyPage, getLocalRecord: (key: Key) => StoredRecord | undefined) => void;
+export type ListingHandler = (page: KeyPage, getResult?: GetScanResult) => void;
+
+/** Makes the core forget requests, also those that have replied and still wait for a late replica. */
+export type CancelRequests = () => void;
 
 /** The I/O of a `Runtime`. These callbacks run during a step, so they must not feed the node new input. */
 export interface RuntimeEnvironment {
@@ -68,6 +73,7 @@ interface OpenOperation {
 export class Runtime implements Effects {
   /** The core node, wrapped in the protocol that claims its node ID at startup. */
   readonly gatedNode: GatedNode;
+  readonly replicationFactor: number;
   readonly #environment: RuntimeEnvironment;
   readonly #timers = new Timers<Timer>((timer) => this.#step({ kind: 'elapsed', now: this.#now, timer }));
   /** A plain `Map` would keep finished operations in memory for long at this rate of change. */
@@ -87,6 +93,7 @@ export class Runtime implements Effects {
     start: { readonly bootedAt: Tick; readonly requestIdBase: number },
   ) {
     this.#environment = environment;
+    this.replicationFactor = options.settings.replicas;
     this.#systemOffset = options.time?.systemOffset ?? 0;
     this.#lastRequestId = start.requestIdBase;
     this.gatedNode = new GatedNode(options, start.bootedAt);
@@ -152,24 +159,35 @@ export class Runtime implements Effects {
     this.#step({ kind: 'requested', now: this.#now, request, operation, timeouts });
   }
 
-  /** Starts several independent operations in one step. `onReply` is called once for each. */
-  requestMany(
-    operations: readonly Operation[],
-    onReply: (index: number, result: OperationResult) => void,
-    timeouts?: ClientTimeouts,
-  ): void {
-    const requests = operations.map((operation, index) => ({
-      request: this.#registerOperation((result) => onReply(index, result)),
-      operation,
+  /** Starts several independent reads in one step. Each waits for its replicas until the caller cancels it. */
+  readMany<Read extends Pick<BatchedRequest, 'operation' | 'maxCharacters'>>(
+    reads: readonly Read[],
+    onReply: (read: Read, result: OperationResult, oversize?: number) => void,
+  ): CancelRequests {
+    const timeouts = { attempt: ticks(LIMITS.timeoutMs), total: ticks(LIMITS.timeoutMs) };
+    const requests = reads.map((read) => ({
+      request: this.#registerOperation((result, _, oversize) => onReply(read, result, oversize)),
+      operation: read.operation,
+      maxCharacters: read.maxCharacters,
       timeouts,
     }));
     this.#step({ kind: 'requested-many', now: this.#now, requests });
+    return () => this.#cancel(requests.map(({ request }) => request));
   }
 
-  list(listing: RangeListing, onReply: ListingHandler, timeout?: Ticks): void {
+  list(listing: RangeListing, onReply: ListingHandler, timeout?: Ticks): CancelRequests {
     const request = this.#nextRequestId();
     this.#listings.set(request, onReply);
     this.#step({ kind: 'requested-keys', now: this.#now, request, listing, timeout });
+    return () => this.#cancel([request]);
+  }
+
+  #cancel(requests: readonly RequestId[]): void {
+    for (const request of requests) {
+      this.#openOperations.delete(request);
+      this.#listings.delete(request);
+    }
+    this.#step({ kind: 'cancelled', now: this.#now, requests });
   }
 
   /** Starts a watch and returns its ID. `notify` runs during a step, so it must not call the runtime. */
@@ -241,23 +259,17 @@ export class Runtime implements Effects {
     this.#environment.snapshot(upTo, entries);
   }
 
-  reply(request: RequestId, result: OperationResult): void {
+  reply(request: RequestId, result: OperationResult, oversize?: number): void {
     this.#environment.flightRecorder?.observer.onReply(request, result);
     const openOperation = this.#openOperations.get(request);
     this.#openOperations.delete(request);
-    openOperation?.reply(result, openOperation.decision);
+    openOperation?.reply(result, openOperation.decision, oversize);
   }
 
-  /** Passes on a page of keys, with a lookup for the records that this node holds in their newest version. */
-  replyKeys(request: RequestId, page: KeyPage, getVersion?: GetVersion): void {
+  replyKeys(request: RequestId, page: KeyPage, getResult?: GetScanResult): void {
     const onReply = this.#listings.get(request);
     this.#listings.delete(request);
-    onReply?.(page, (key) => {
-      const record = this.core?.getRecord(key);
-      const newest = getVersion?.(key);
-      if (record === undefined || newest === undefined) return undefined;
-      return compareVersion(record.version, newest) === 0 ? record : undefined;
-    });
+    onReply?.(page, getResult);
   }
 
   deliver(watch: RequestId, event: WatchEvent): void {

@@ -55,6 +55,7 @@ const REPLY_KINDS: ReadonlySet<Message['kind']> = new Set([
   'replicated',
   'unheard', // The replica asks for the write again, addressed to its current incarnation.
   'fetched',
+  'oversized',
   'stored',
   'promised',
   'accepted',
@@ -65,6 +66,7 @@ const REPLY_KINDS: ReadonlySet<Message['kind']> = new Set([
 /** Lists the client requests that a message or bundle belongs to, so that it can join their spans. */
 export function listRequestReferences(message: Message): readonly RequestReference[] {
   if (message.kind === 'bundle') return message.messages.flatMap(listRequestReferences);
+  if (message.kind === 'limited') return listRequestReferences(message.read);
   if (!('request' in message) || message.request === undefined || message.request === null) return [];
   const { kind, request } = message;
   return [{ kind, request, isReply: REPLY_KINDS.has(kind) }];

@@ -2,6 +2,7 @@ import test from 'ava';
 import { key, nodeId, requestId } from '../../../../src/base/model/ids.ts';
 import type { KeyPage } from '../../../../src/base/model/listing.ts';
 import type { Message } from '../../../../src/store/node/message.ts';
+import { CLASSIC } from '../../../../src/store/node/profiles.ts';
 import { createTimerId } from '../../../../src/store/node/timer.ts';
 import { createIntroducer } from '../lone-node.ts';
 import { type Effect, sends } from '../recorded-effects.ts';
@@ -102,4 +103,15 @@ test('a page that times out in a later round has the keys found so far, and a cu
   t.deepEqual(pages(node.elapse(createTimerId('operation', REQUEST))), [
     { kind: 'ok', keys: [key('k1')], next: key('k2') },
   ]);
+});
+
+test('a replica lists a new version only once no cache has a lease on the old one', (t) => {
+  const node = createIntroducer(3, { ...CLASSIC, cacheCoherence: 'lease' });
+  const record = recordAt(5, 'v', key('k'));
+  node.receive(3, { kind: 'borrow', queryNumber: REQUEST, incarnation: 1, key: record.key });
+  node.receive(2, { kind: 'store', request: undefined, records: [record] });
+  node.syncDisk();
+  t.deepEqual(sends(node.receive(2, { kind: 'scan', request: REQUEST, listing: LISTING })), []);
+  const sent = sends(node.receive(3, { kind: 'revoked', key: record.key, version: record.version }));
+  t.like(sent, [{ to: 2, message: { kind: 'scanned' } }]);
 });

@@ -1,75 +1,122 @@
+import type { ServerResponse } from 'node:http';
+import { setTimeout as sleep } from 'node:timers/promises';
 import test from 'ava';
-import { type Key, key } from '../../../../src/base/model/ids.ts';
-import { UNAVAILABLE } from '../../../../src/base/model/operation.ts';
-import { BatchReader } from '../../../../src/store/server/rest/batch-reader.ts';
-import { QueryParameters } from '../../../../src/store/server/rest/parameters.ts';
-import { ReadBudget } from '../../../../src/store/server/runtime/read-budget.ts';
-import { RequestQueue } from '../../../../src/store/server/runtime/request-queue.ts';
+import { handleMultiKeyRead } from '../../../../src/store/server/rest/multi-key.ts';
+import type { RequestQueue } from '../../../../src/store/server/runtime/request-queue.ts';
+import { createKeys, createQueue, MIB } from './scripted-replicas.ts';
 
-const createKeys = (group: string, count: number): Key[] =>
-  Array.from({ length: count }, (_, index) => key(`${group}/${index}`));
+const LONG = '&timeout_ms=60000';
 
-/** The queue answers at once, except for the group `silent`, whose keys fail only when the test calls `timeouts`. */
-function createQueue(room: number) {
-  const queue = new RequestQueue(() => undefined, 10, new ReadBudget(room, 1));
-  const sent: Key[] = [];
-  const timeouts: (() => void)[] = [];
-  queue.getReplicaGroup = (name) => name.slice(0, name.indexOf('/'));
-  queue.lacksReplicas = (read) => read.key.startsWith('suspected');
-  queue.submitMany = (reads, _, onReply) => {
-    for (const read of reads) {
-      sent.push(read.key);
-      if (read.key.startsWith('silent')) timeouts.push(() => onReply(read, UNAVAILABLE));
-      else onReply(read, { kind: 'ok', value: '1' });
-    }
+/** @param takePart resolves when the client has read a part of the response */
+function read(queue: RequestQueue, keys: string[], query = '', takePart = async () => {}) {
+  let body = '';
+  const response = {
+    destroyed: false,
+    headersSent: false,
+    setTimeout: () => {},
+    writeHead: () => Object.assign(response, { headersSent: true }),
+    write: (part: string, onRead: () => void) => {
+      body += part;
+      void takePart().then(onRead);
+    },
+    end: (part = '') => {
+      body += part;
+    },
   };
-  const open = (connection = { destroyed: false }) =>
-    new BatchReader(queue, new QueryParameters('', []), connection);
-  return { budget: queue.readBudget, sent, timeouts, open };
+  const path = `key=${keys.join('&key=')}${query}`;
+  const ended = handleMultiKeyRead(queue, response as unknown as ServerResponse, path).then(() => {
+    const results = response.destroyed ? {} : JSON.parse(body).results;
+    return { keys: Object.keys(results), found: keys.filter((key) => results[key]?.found) };
+  });
+  return Object.assign(ended, { leave: () => Object.assign(response, { destroyed: true }) });
 }
 
-async function countFound(reader: BatchReader, keys: Set<Key>): Promise<number> {
-  for (let step = 0; step < 20; step += 1) await reader.readAny(keys);
-  return [...reader.entries.values()].filter((entry) => entry.includes('"found":true')).length;
-}
+test('1 000 small values take one round trip, even with the smallest budget', async (t) => {
+  const { queue, batches } = createQueue({ limitBytes: MIB });
+  const keys = createKeys('up', 1_000);
+  t.deepEqual((await read(queue, keys)).found, keys);
+  t.is(batches.length, 1);
+});
 
-for (const count of [1, 2, 500])
-  test(`healthy keys are read behind ${count} without a quorum, which fail after one timeout`, async (t) => {
-    const { budget, timeouts, open } = createQueue(8);
-    const [reader, keys] = [open(), new Set([...createKeys('silent', count), ...createKeys('up', 17)])];
-    t.is(await countFound(reader, keys), 17);
-    for (const timeOut of timeouts) timeOut();
-    await reader.readAny(keys);
-    t.is(reader.entries.size, count + 17);
-    t.is(budget.spareBytes, 4);
+for (const readLimits of [true, false]) {
+  const peers = readLimits ? 'current nodes' : 'older nodes';
+
+  for (const count of [1, 2, 500])
+    test(`${peers}: keys are read in order behind ${count} without a quorum, which take one timeout`, async (t) => {
+      const { queue, batches, openBatches } = createQueue({ readLimits });
+      const found = [...createKeys('large', 5), ...createKeys('up', 17)];
+      const keys = [...createKeys('silent', count), ...found, 'silent/last'];
+      t.deepEqual(await read(queue, keys), { keys, found });
+      t.is(batches.filter((batch) => /silent/.test(batch.join())).length, 1);
+      t.deepEqual([queue.readBudget.spareBytes, openBatches.size], [4 * MIB, 0]);
+    });
+
+  test(`${peers}: a slow client fails no key, holds no budget, and is not read ahead of`, async (t) => {
+    const { queue, batches } = createQueue({ readLimits });
+    const keys = createKeys('large', 10);
+    const { found } = await read(queue, keys, '&timeout_ms=5', async () => {
+      const before = batches.length;
+      await sleep(20);
+      t.deepEqual([batches.length, queue.readBudget.spareBytes], [before, 4 * MIB]);
+    });
+    t.deepEqual(found, keys);
+    t.is(Math.max(...batches.slice(1).map(({ length }) => length)), 3);
   });
 
-test('a key whose replicas are suspected is tried last', async (t) => {
-  const { sent, open } = createQueue(8);
-  t.is(await countFound(open(), new Set([key('suspected/0'), ...createKeys('up', 5)])), 6);
-  t.is(sent.at(-1), key('suspected/0'));
+  test(`${peers}: many requests that wait for silent keys leave room for another`, async (t) => {
+    const { queue } = createQueue({ readLimits });
+    const waiting = Array.from({ length: 12 }, () => read(queue, createKeys('silent', 100), LONG));
+    t.is((await read(queue, createKeys('large', 3), '&timeout_ms=30000')).found.length, 3);
+    for (const { leave } of waiting) leave();
+    await Promise.all(waiting);
+  });
+}
+
+test('beside older nodes, each value counts as the largest possible', async (t) => {
+  const { queue, batches } = createQueue({ readLimits: false });
+  await read(queue, createKeys('up', 20));
+  t.is(Math.max(...batches.map(({ length }) => length)), 4);
 });
 
-test('a silent key holds only its own share', async (t) => {
-  const { budget, open } = createQueue(200);
-  await countFound(open(), new Set([...createKeys('up', 60), key('silent/0')]));
-  t.is(budget.spareBytes, 99);
+test('a value that keeps growing is read at the third attempt', async (t) => {
+  const { queue, batches } = createQueue();
+  t.deepEqual((await read(queue, ['growing'])).found, ['growing']);
+  t.is(batches.length, 3);
 });
 
-test('many requests for silent keys leave room for another', async (t) => {
-  const { open } = createQueue(60);
-  const keys = [...createKeys('up', 2), ...createKeys('silent', 60)];
-  await Promise.all(Array.from({ length: 12 }, () => countFound(open(), new Set(keys))));
-  t.is(await countFound(open(), new Set(createKeys('up', 17))), 17);
+test('a silent key holds only its own share, and only until its client leaves', async (t) => {
+  const { queue, openBatches } = createQueue();
+  const reading = read(queue, [...createKeys('up', 60), 'silent'], LONG);
+  await sleep(1);
+  t.is(queue.readBudget.spareBytes, 4 * MIB - 16 * 1024);
+  reading.leave();
+  await Promise.race([reading, sleep(30_000, undefined, { ref: false })]);
+  t.deepEqual([queue.readBudget.spareBytes, openBatches.size], [4 * MIB, 0]);
 });
 
 test('nothing is fetched for a client that left while it waited', async (t) => {
-  const { budget, sent, open } = createQueue(1);
-  const connection = { destroyed: false };
-  await budget.reserve(1, 0, undefined);
-  const reads = [open(connection).readFirst([key('up/0')]), open().readFirst([key('up/1')])];
-  connection.destroyed = true;
-  budget.release(1);
+  const { queue, batches } = createQueue({ limitBytes: 1 });
+  await queue.readBudget.reserve(1, 0, undefined);
+  const reads = [read(queue, ['up/0']), read(queue, ['up/1'])];
+  reads[0]?.leave();
+  queue.readBudget.release(1);
   await Promise.all(reads);
-  t.deepEqual(sent, [key('up/1')]);
+  t.is(batches.join(), 'up/1');
+});
+
+test('the default timeout is extended while a large message arrives, but not forever', async (t) => {
+  const { queue } = createQueue();
+  queue.peers.getArrivals = () => ({ anyAt: performance.now(), largeAt: performance.now() });
+  const startedAt = performance.now();
+  t.deepEqual((await read(queue, ['silent'])).found, []);
+  t.true(performance.now() - startedAt >= 3 * queue.defaultTimeoutMs);
+});
+
+test('a closing queue waits for a read that has begun, and fails a new one', async (t) => {
+  const { queue, batches } = createQueue();
+  const running = read(queue, createKeys('large', 9), '', () => sleep(30));
+  await queue.close(60_000);
+  t.is(batches.length, 4);
+  t.is((await running).found.length, 9);
+  t.deepEqual((await read(queue, ['up'])).found, []);
 });

@@ -20,3 +20,11 @@ test('a read that fails, or waits too long, leaves its room to the next', async 
   const reads = [budget.run(6, 1, async () => 'large'), budget.run(5, 60_000, async () => 'small')];
   t.deepEqual(await Promise.all(reads), [undefined, 'small']);
 });
+
+test('small shares pass the large ones that wait, up to an eighth beyond the limit', async (t) => {
+  const budget = new ReadBudget(64, 1);
+  const granted = await Promise.all(
+    [64, 2, ...Array(9).fill(1)].map((bytes) => budget.reserve(bytes, 0, undefined)),
+  );
+  t.deepEqual(granted, [true, false, ...Array(8).fill(true), false]);
+});

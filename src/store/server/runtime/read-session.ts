@@ -1,0 +1,141 @@
+import type { NodeId } from '../../../base/model/ids.ts';
+import type { Operation } from '../../../base/model/operation.ts';
+import { LIMITS } from '../limits.ts';
+import type { ClientConnection, RequestQueue } from './request-queue.ts';
+import type { CancelRequests, Runtime } from './runtime.ts';
+
+/** How often a waiting step checks whether its client has left, or others need its memory. */
+const POLL_MS = 100;
+/** Without `timeout_ms`, a step may take this many default timeouts while large messages keep arriving. */
+const TRANSFER_TIMEOUTS = 3;
+
+/** One round trip of a session: the scan of a listing, or a batch of reads. */
+export interface ReadStep {
+  /** The most that the outstanding replies may bring. The step is complete at 0. */
+  getBytes(): number;
+  /** The reads without a reply. A scan has none. */
+  listOpenReads(): readonly Operation[];
+  /** Sends what has no reply yet. */
+  start(runtime: Runtime, onReply: () => void, remainingMs: number): CancelRequests;
+}
+
+/** `busy`: the budget had no room in time. `failed`: replicas did not reply, or the client has left. */
+export type StepOutcome = 'complete' | 'busy' | 'failed';
+
+/**
+ * Decides how long a listing or a read of many keys waits, and holds its share of the `ReadBudget`.
+ *
+ * Each step has the whole timeout, so earlier values and a slow client take nothing from it. Silent replicas still
+ * cost only one timeout, because the session does not wait for them again (`isHopeless`). A share is released only
+ * for reads that have ended or are cancelled, so a late reply is dropped at once.
+ */
+export class ReadSession {
+  readonly #queue: RequestQueue;
+  readonly #connection: ClientConnection;
+  readonly #clientTimeoutMs: number | undefined;
+  readonly #timeoutMs: number;
+  readonly #startedAt = performance.now();
+  /** The replicas that sent nothing during a step that failed. */
+  readonly #silentNodes = new Set<NodeId>();
+  readonly #getRuntime: () => Runtime | undefined;
+  /** No step lasts beyond this `performance.now()` time. */
+  endsAt = Number.POSITIVE_INFINITY;
+
+  constructor(queue: RequestQueue, connection: ClientConnection, clientTimeoutMs: number | undefined) {
+    this.#queue = queue;
+    this.#getRuntime = queue.admit();
+    this.#connection = connection;
+    this.#clientTimeoutMs = clientTimeoutMs;
+    this.#timeoutMs = clientTimeoutMs ?? queue.defaultTimeoutMs;
+  }
+
+  get isPastHalfTime(): boolean {
+    return performance.now() - this.#startedAt > this.#timeoutMs / 2;
+  }
+
+  /** Whether the read needs a replica that has already been silent for a whole timeout of this session. */
+  isHopeless(read: Operation): boolean {
+    const since = performance.now() - this.#timeoutMs;
+    const membership = this.#getRuntime()?.core?.membership;
+    if (since < this.#startedAt || membership === undefined) return false;
+    // A healthy node is also silent if nobody asks it anything.
+    const isTrusted = (node: NodeId): boolean =>
+      !this.#silentNodes.has(node) && membership.isMember(node) && !membership.isSuspected(node);
+    return !this.#hasEnough(read, (node) => isTrusted(node) || this.#isHeard(node, since));
+  }
+
+  async run(step: ReadStep): Promise<StepOutcome> {
+    const { readBudget, defaultTimeoutMs } = this.#queue;
+    let waitsUntil = Math.min(this.endsAt, performance.now() + (this.#clientTimeoutMs ?? LIMITS.timeoutMs));
+    for (let turnMs = defaultTimeoutMs; ; turnMs *= 2) {
+      const waitMs = waitsUntil - performance.now();
+      if (!(await readBudget.reserve(step.getBytes(), waitMs, this.#connection))) return 'busy';
+      if (turnMs === defaultTimeoutMs)
+        waitsUntil = Math.min(this.endsAt, performance.now() + this.#timeoutMs);
+      const outcome = await this.#attempt(step, waitsUntil, turnMs);
+      if (outcome !== 'preempted') return outcome;
+    }
+  }
+
+  /** If nothing arrives for `turnMs`, a step that has time for another attempt gives its share to those that wait. */
+  async #attempt(step: ReadStep, deadline: number, turnMs: number): Promise<StepOutcome | 'preempted'> {
+    const [budget, sentAt] = [this.#queue.readBudget, performance.now()];
+    const transferDeadline =
+      this.#clientTimeoutMs === undefined ? sentAt + TRANSFER_TIMEOUTS * this.#timeoutMs : deadline;
+    let heldBytes = step.getBytes();
+    let wake = (): void => {};
+    const onReply = (): void => {
+      budget.release(heldBytes - step.getBytes());
+      heldBytes = step.getBytes();
+      if (heldBytes === 0) wake();
+    };
+    const runtime = this.#getRuntime();
+    const cancel = runtime && step.start(runtime, onReply, deadline - sentAt);
+    try {
+      for (let now = sentAt; heldBytes > 0; now = performance.now()) {
+        if (this.#connection.destroyed || this.#getRuntime() === undefined) return 'failed';
+        if (now >= transferDeadline || (now >= deadline && !this.#isArriving(step, sentAt))) {
+          for (const node of this.#listReplicas(step.listOpenReads()))
+            if (!this.#isHeard(node, sentAt)) this.#silentNodes.add(node);
+          return 'failed';
+        }
+        const isTurnOver = now - sentAt >= turnMs && deadline - now >= turnMs;
+        if (isTurnOver && budget.hasWaiters && !this.#isArriving(step, sentAt)) return 'preempted';
+        await new Promise<void>((resolve) => {
+          // After a pause of this process, the replies that wait in its sockets are read first.
+          const delayMs = now < deadline ? Math.min(POLL_MS, deadline - now) : POLL_MS;
+          const timer = setTimeout(() => setImmediate(resolve), delayMs);
+          wake = () => resolve(clearTimeout(timer));
+        });
+      }
+      return 'complete';
+    } finally {
+      cancel?.();
+      budget.release(heldBytes);
+    }
+  }
+
+  /** Whether a read's replicas are alive, and its reply may be part of a large message or wait behind one. */
+  #isArriving(step: ReadStep, sentAt: number): boolean {
+    const since = performance.now() - this.#queue.defaultTimeoutMs / 2;
+    const alive = step
+      .listOpenReads()
+      .filter((read) => this.#hasEnough(read, (node) => this.#isHeard(node, sentAt)));
+    return this.#listReplicas(alive).some((node) => this.#queue.peers.getArrivals(node).largeAt > since);
+  }
+
+  #isHeard(node: NodeId, since: number): boolean {
+    return node === this.#getRuntime()?.core?.id || this.#queue.peers.getArrivals(node).anyAt > since;
+  }
+
+  #hasEnough(read: Operation, isUp: (node: NodeId) => boolean): boolean {
+    const replicas = this.#listReplicas([read]);
+    // During a ring change, the replicas that are in both rings can be a quorum of each.
+    const oneRing = Math.min(replicas.length, this.#getRuntime()?.replicationFactor ?? 0);
+    return replicas.filter(isUp).length > (read.level === 'one' ? 0 : oneRing / 2);
+  }
+
+  #listReplicas(reads: readonly Operation[]): readonly NodeId[] {
+    return reads.flatMap(({ key }) => this.#getRuntime()?.core?.getReplicas(key) ?? []);
+  }
+}
