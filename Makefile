@@ -16,8 +16,7 @@ include src/build.mk
 
 .PHONY: all test test-real test-arm64 $(suite-goals) times soak site package pack docs screenshots lint format bench clean help
 
-# The tracer comes first: it needs no packages, and is compiled while they are installed.
-all: $(own-tracer) Application ## build ./Application (the default); `make lint` checks the types
+all: Application ## build ./Application (the default); `make lint` checks the types
 
 test: $(if $(findstring browser,$(FILE)),dist/.site) $(if $(findstring package,$(FILE)),dist/.packed) Application dist/.tests ## run the quick tests, or some: FILE=test/store/node
 	@$(call run-tests,computing)

@@ -17,14 +17,14 @@ inputs = $(or $(wildcard $(shell grep -sv ^node_modules $(1))),$(src))
 dist/.node:
 	@$(check-node) && mkdir -p dist && touch $@
 
-# The lock file has no addresses, so npm would first fetch the list of all versions of each package. It prefers a
-# shrinkwrap file, which has them for the time of the installation. A registry with other addresses takes the slow way.
-npm-ci := npm ci --ignore-scripts --no-audit --no-fund
-node_modules/.package-lock.json: package-lock.json | dist/.node
+# The program and the player need neither the tools of the tests nor the tracer, which a real program builds at first use.
+# The goals decide, since a second installation in one run would take away the packages of the steps beside it.
+needs-all := $(filter-out all Application site clean help,$(MAKECMDGOALS))
+has-all := $(wildcard node_modules/ava)
+.PHONY: missing-packages
+node_modules/.package-lock.json: package-lock.json $(if $(has-all),,$(if $(needs-all),missing-packages)) | dist/.node
 	@$(check-node)
-	@trap 'rm -f npm-shrinkwrap.json' EXIT INT TERM; \
-	  node src/api/pack/add-addresses.mjs "$$(npm config get registry)" <$< >npm-shrinkwrap.json && $(npm-ci) || \
-	  { rm npm-shrinkwrap.json && $(npm-ci); }
+	@sh src/api/pack/install.sh $(if $(needs-all)$(has-all),all,build)
 	@touch $@
 
 # The types of a scenario object, from the schema. The compiler needs them, so esbuild builds their generator.
@@ -80,7 +80,7 @@ dist/.bundles: $(sources) package.json dist/pack/report.js
 	@cp src/store/server/grpc/*.proto $(addprefix src/systems/native/origins/,origins.rb sitecustomize.py) dist/
 	@mv $@.start $@
 
-Application: dist/.bundles | $(own-tracer) $(old-paths)
+Application: dist/.bundles | $(if $(needs-all),$(own-tracer),$(wildcard $(own-tracer))) $(old-paths)
 	@install src/cli/launcher.sh dist/launcher.new && mv dist/launcher.new dist/launcher.cjs && ln -sf dist/launcher.cjs $@
 	@sh src/api/pack/warm-up.sh
 
@@ -94,7 +94,7 @@ dist/.page-types: dist/.sources $(page)
 	@touch $@
 
 # What the npm package holds besides: types, one file for each entry, and the licences of what the bundles hold.
-dist/.package: $(own-tracer) Application dist/.site dist/.page-types $(cross-tracers)
+dist/.package: $(own-tracer) Application dist/.site dist/.sources $(cross-tracers)
 	@$(call require-tracers,$(own-tracer) $(cross-tracers))
 	@$(bin)/dts-bundle-generator --silent --no-check --config src/api/pack/types.json
 	@node dist/src/api/pack/notices.js dist/inputs dist/third-party.txt

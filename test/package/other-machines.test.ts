@@ -54,7 +54,7 @@ for (const [argument, reason] of [
     const cc = `case "$*" in *${argument}*) echo 'the details' >&2; exit 1 ;; esac`;
     const { cwd, run } = copyCheckout(t, { cc, 'musl-gcc': cc, node: 'echo v22.12.0' });
     run(`mkdir -p $(dirname ${TRACER_FILE}) && touch -t 200001010000 ${TRACER_FILE}`);
-    const make = 'make cross-tracers= old-paths= -o dist/.bundles -o dist/.site -o dist/.page-types';
+    const make = 'make cross-tracers= old-paths= -o dist/.bundles -o dist/.site -o dist/.sources';
     const built = run(make);
     t.is(built.status, 0);
     t.regex(built.stderr, new RegExp(`^The tracer.*${reason}.*\n$`));
@@ -89,7 +89,24 @@ test('types are checked for lint and the package, and not for the player', (t) =
       .join();
   t.is(listSteps('site'), 'vite.config');
   t.is(listSteps('lint'), 'tsc -b src,tsc -p src/web');
-  t.is(listSteps('package'), 'tsc -b src,tsc -p src/web,vite.config');
+  t.is(listSteps('package'), 'tsc -b src,vite.config');
+});
+
+test('only the goals that need them install all packages and build the tracer', (t) => {
+  const { run } = copyCheckout(t);
+  const listSteps = (goal = '') =>
+    run(`make --dry-run own-tracer=${TRACER_FILE} cross-tracers= ${goal}`)
+      .stdout.match(/install\.sh \w+|native\/build\.sh/g)
+      ?.sort()
+      .join();
+  for (const goal of ['', 'site']) t.is(listSteps(goal), 'install.sh build');
+  run('mkdir node_modules && touch node_modules/.package-lock.json');
+  t.is(listSteps(), undefined);
+  for (const goal of ['test', 'pack']) t.is(listSteps(goal), 'install.sh all,native/build.sh');
+  run(`mkdir -p node_modules/ava $(dirname ${TRACER_FILE}) && touch -t 200001010000 ${TRACER_FILE}`);
+  t.is(listSteps(), 'native/build.sh', 'an outdated tracer is rebuilt');
+  run('touch -t 200001010000 node_modules/.package-lock.json');
+  t.is(listSteps('site'), 'install.sh all', 'a complete installation stays complete');
 });
 
 test('the player builds with a node that has type errors', (t) => {
