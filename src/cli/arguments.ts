@@ -83,6 +83,15 @@ export function checkSwitches(args: readonly string[], switchNames: readonly str
   }
 }
 
+/** Throws if `--no-` stands before a flag that takes a value. yargs would give the command `false` for that value. */
+export function checkNegations(flags: Readonly<Record<string, unknown>>, table: FlagTable): void {
+  for (const name of Object.keys(table.key))
+    if (!table.boolean.includes(name) && [flags[name]].flat().includes(false))
+      throw badUsage(
+        `there is no flag --no-${name}, because --${name} takes a value; give one, or leave it out`,
+      );
+}
+
 /** For commands that take a pipe, replaces each `-` with `STANDARD_INPUT`, unless it is the value of a flag. */
 export function replaceDashWithStdin(args: readonly string[]): readonly string[] {
   const command = args[0] === 'store' ? args[1] : args[0];

@@ -9,6 +9,7 @@ import { locateTestcase } from '../runner/open/examples.ts';
 import { setMeasuresCoverage } from '../systems/native/code-coverage/collector.ts';
 import type { FlagTable } from './arguments.ts';
 import {
+  checkNegations,
   checkRepeatedFlags,
   checkSwitches,
   markOperands,
@@ -45,6 +46,7 @@ const PUBLIC_COMMANDS = ALL_GROUPS.flatMap(({ commands }) => commands).filter(
 /** Stop yargs from converting numbers. Each command parses its own, and checks their range. */
 const PARSER_CONFIGURATION = {
   'boolean-negation': true,
+  'dot-notation': false,
   'parse-numbers': false,
   'parse-positional-numbers': false,
 };
@@ -97,6 +99,7 @@ function createParser(args: readonly string[], invocation: Readonly<Invocation>)
     // The second argument is the flag table, although the types of yargs declare aliases there.
     .check((flags, table: unknown) => {
       checkSwitches(args, (table as FlagTable).boolean);
+      checkNegations(flags, table as FlagTable);
       return checkRepeatedFlags(flags);
     })
     .middleware(restoreOperands)
