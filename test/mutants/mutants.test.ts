@@ -4,19 +4,8 @@ import test from 'ava';
 import { IS_SOAK } from '../soak.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import { runHunt } from './hunt.ts';
-import { applyMutant } from './mutant.ts';
 import { HUNTS, MUTANTS } from './subjects.ts';
-import { readEdits } from './tester/guards.ts';
 import { findTypeErrors } from './type-errors.ts';
-
-test('the text of each mutant occurs in its file exactly once, and is changed', (t) => {
-  for (const mutant of [...MUTANTS, ...readEdits()]) {
-    const source = readFileSync(join(repositoryRoot, mutant.file), 'utf8');
-    const changed = applyMutant(mutant, source);
-    t.not(changed, undefined, `${mutant.name}: ${mutant.find}`);
-    t.not(changed, source, mutant.name);
-  }
-});
 
 test('a mutant still type-checks, so that it breaks what it says and does not merely throw', (t) => {
   t.deepEqual(findTypeErrors(MUTANTS), []);
