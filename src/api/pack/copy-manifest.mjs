@@ -5,7 +5,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 
 /** Only tests, lint, type checks and `make package` need these. The examples need express, pg and mongodb. */
-const NOT_FOR_BUILD = `@biomejs/biome @hono/node-server @koa/router @types/express ava axe-core class-transformer
+const NOT_FOR_BUILD =
+  `@biomejs/biome @hono/node-server @koa/router @types/express ava axe-core class-transformer
   class-validator dclint dockerfile-utils dts-bundle-generator express4 fast-check fastify hono joi koa
   multer mysql2 playwright-core postgres redis typescript vue-tsc`.split(/\s+/);
 

@@ -1,7 +1,7 @@
 /**
  * Safety mechanisms of the store, each of which prevents one kind of data loss or wrong reply. A scenario can
- * turn one off to reproduce that bug; `testcases/museum` has an example of each. Live nodes always use
- * `PROTECTED`. The names are fields of scenario files.
+ * turn one off to reproduce that bug; `testcases` has an example of each, most of them in `museum`. Live nodes
+ * always use `PROTECTED`. The names are fields of scenario files.
  */
 export interface Protections {
   /** Messages between owners carry their epoch (ring configuration number), and stale ones are rejected. */
