@@ -58,7 +58,7 @@ export class HttpClient {
     const token = tokens.own;
     const headers = { ...extraHeaders, ...(token === undefined ? {} : { authorization: `Bearer ${token}` }) };
     // Without an agent, each request gets a new connection, which uses the current certificates.
-    const options = { method, headers, timeout: timeoutMs, agent: false as const };
+    const options = { method, path, headers, timeout: timeoutMs, agent: false as const };
     return new Promise((resolve) => {
       const onResponse = (response: IncomingMessage): void => {
         const chunks: Buffer[] = [];
@@ -78,7 +78,8 @@ export class HttpClient {
         response.on('end', () => resolve(toHttpResponse(response, Buffer.concat(chunks).toString())));
         response.on('error', () => resolve(undefined));
       };
-      const request = openRequest(`${address}${path}`, options, tls?.current, onResponse);
+      // As part of a URL, the path would be normalized: the keys `x\y` and `x/./y` would become `x/y`.
+      const request = openRequest(address, options, tls?.current, onResponse);
       // node:http only reports a timeout. Destroying the request makes it emit `error`.
       request.on('timeout', () => request.destroy());
       request.on('error', () => resolve(undefined));
@@ -95,12 +96,12 @@ function toHttpResponse({ statusCode = 0, headers }: IncomingMessage, body: stri
 }
 
 function openRequest(
-  url: string,
+  address: string,
   options: RequestOptions,
   tls: Tls | undefined,
   onResponse: (response: IncomingMessage) => void,
 ): ClientRequest {
   return tls === undefined
-    ? httpRequest(`http://${url}`, options, onResponse)
-    : httpsRequest(`https://${url}`, { ...options, ...tls }, onResponse);
+    ? httpRequest(`http://${address}`, options, onResponse)
+    : httpsRequest(`https://${address}`, { ...options, ...tls }, onResponse);
 }

@@ -61,9 +61,12 @@ export interface LiveNodeOptions extends ClusterJoinerOptions, IncarnationOption
  */
 export class LiveNode {
   readonly requestQueue: RequestQueue;
+  readonly #logReplyError = (error: unknown): void =>
+    this.#options.log.error({ err: error }, 'internal error while sending a reply');
   readonly watchers: WatchRegistry = new WatchRegistry(
     () => this.#servingRuntime,
     () => this.unreadyReason,
+    this.#logReplyError,
   );
   readonly memberHealth: MemberHealth;
   readonly addressBook: AddressBook;
@@ -256,6 +259,7 @@ export class LiveNode {
         append: (index, entry) => this.#append(index, entry),
         snapshot: (upTo, snapshot) => this.#groupCommit.snapshot(upTo, snapshot),
         note: (note) => this.#handleNote(note),
+        onReplyError: this.#logReplyError,
         onFailure: (error) => this.fail(error),
       },
     );

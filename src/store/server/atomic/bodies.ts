@@ -121,10 +121,10 @@ export function parseAcquisition(bodyText: string): {
 /** Parses a renewal or a release. The token is in the body or, as `queryToken`, in the query. */
 export function parseLockChange(
   bodyText: string,
-  queryToken: string | null,
+  queryToken: string | undefined,
 ): { token: number; value: string | undefined } {
   const body = parseBody(LOCK_CHANGE, bodyText === '' ? '{}' : bodyText);
-  const lockToken = queryToken === null ? body.token : Number(queryToken);
+  const lockToken = queryToken === undefined ? body.token : Number(queryToken);
   if (!v.is(token, lockToken) || (body.token ?? lockToken) !== lockToken)
     throw badRequest('send the token that the lock was granted with, as {"token": 17} or as ?token=17');
   return { token: lockToken, value: body.value === undefined ? undefined : toLockValue(body.value) };

@@ -8,7 +8,7 @@ import type {
   PageRequest,
 } from '../../../base/model/transaction.ts';
 import type { QueryParameters } from '../rest/parameters.ts';
-import { Problem } from '../rest/problem.ts';
+import { DetailedProblem, Problem } from '../rest/problem.ts';
 import type { HttpReply } from '../rest/reply.ts';
 import type { ClientConnection } from '../runtime/request-queue.ts';
 import type { AtomicService } from './atomic-service.ts';
@@ -25,20 +25,6 @@ export interface AtomicCall {
 
 /** Rejects with `Problem` if the request is refused or runs out of time. */
 export type AtomicHandler = (call: AtomicCall) => Promise<HttpReply>;
-
-/** A `Problem` whose body has more fields (RFC 9457, §3.2). */
-export class DetailedProblem extends Problem {
-  readonly fields: Readonly<Record<string, unknown>>;
-
-  constructor(status: number, title: string, detail: string, fields: Readonly<Record<string, unknown>>) {
-    super(status, title, detail);
-    this.fields = fields;
-  }
-
-  override get body(): string {
-    return JSON.stringify({ ...(JSON.parse(super.body) as object), ...this.fields });
-  }
-}
 
 const FAILURE_DETAILS: Readonly<Record<AtomicFailure['kind'], string>> = {
   failed:

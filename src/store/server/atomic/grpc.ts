@@ -19,9 +19,9 @@ import {
 } from '../grpc/store.ts';
 import { parseJson } from '../rest/body.ts';
 import { exceedsBytes, parseKey } from '../rest/parameters.ts';
-import { Problem } from '../rest/problem.ts';
+import { DetailedProblem, Problem } from '../rest/problem.ts';
 import { createUnreadyProblem } from '../rest/watch-position.ts';
-import { type AtomicHandler, DetailedProblem } from './call.ts';
+import type { AtomicHandler } from './call.ts';
 import { type CellEvent, type CellWatchRequest, prepareCellWatch } from './cell-watch.ts';
 import { handleAcquire, handleInspect, handleRelease, handleRenew } from './lock-handlers.ts';
 import { type AtomicContext, BODY_LIMIT } from './routes.ts';
@@ -123,20 +123,20 @@ export function createAtomicHandlers(options: Options): UntypedServiceImplementa
         endSpan?.(describeSpanResult(error?.code ?? grpcStatus.OK));
         callback(error, reply);
       };
+      const httpMethod = method.isRead ? 'GET' : 'POST';
       // As over HTTP, requests for locks have only metrics of their own, since they may wait for long.
-      const record =
-        call.request.name === undefined ? startTiming(options, method.isRead ? 'GET' : 'POST') : undefined;
+      const record = call.request.name === undefined ? startTiming(options, httpMethod) : undefined;
       const start = () =>
-        void serve(options, method, call).then(
-          ({ reply, httpStatus }) => {
+        void serve(options, method, call)
+          .then(({ reply, httpStatus }) => {
             record?.(httpStatus);
             finish(null, reply);
-          },
-          (error) => {
+          })
+          .catch((error) => {
             record?.(getHttpStatus(error));
-            finish(toGrpcError(error, options));
-          },
-        );
+            finish(toGrpcError(httpMethod, error, options));
+          })
+          .catch(options.reportError);
       const endSpan = options.tracing?.runInServerSpan(describeSpan(call), start);
       if (options.tracing === undefined) start();
     },
@@ -178,12 +178,10 @@ async function serve(
   }
 }
 
-function toGrpcError(error: unknown, { reportError }: Options) {
-  if (error instanceof DetailedProblem)
-    return createGrpcError(error.status, error.message, error.fields['outcome'] === 'unknown');
+function toGrpcError(httpMethod: string, error: unknown, { reportError }: Options) {
   // A lock that is lost is a failed precondition.
   if (error instanceof Problem && error.status === 409) return createGrpcError(412, error.message);
-  return errorFromThrown(error, reportError);
+  return errorFromThrown(httpMethod, error, reportError);
 }
 
 type WatchCall = ServerWritableStream<CellWatchRequest, object>;
@@ -197,14 +195,14 @@ function handleWatch(options: Options, call: WatchCall): void {
       end: (reason) =>
         reason === undefined
           ? call.end()
-          : call.emit('error', toGrpcError(createUnreadyProblem(reason), options)),
+          : call.emit('error', toGrpcError('GET', createUnreadyProblem(reason), options)),
     });
     call.on('drain', () => watcher.resume());
     call.on('cancelled', () => watcher.close());
     call.on('error', () => watcher.close());
   } catch (error) {
     // grpc-js ends the call with the status of an emitted error.
-    call.emit('error', toGrpcError(error, options));
+    call.emit('error', toGrpcError('GET', error, options));
   }
 }
 

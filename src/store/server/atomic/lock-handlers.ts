@@ -3,17 +3,10 @@ import { randomUUID } from 'node:crypto';
 import type { HeldLock } from '../../../base/model/transaction.ts';
 import { LOCK_CELLS } from '../../node/transactions/cell.ts';
 import { parseKeyInPath, QueryParameters } from '../rest/parameters.ts';
-import { Problem } from '../rest/problem.ts';
+import { DetailedProblem, Problem } from '../rest/problem.ts';
 import { jsonReply } from '../rest/reply.ts';
 import { parseAcquisition, parseLockChange } from './bodies.ts';
-import {
-  type AtomicHandler,
-  DetailedProblem,
-  PAGE_PARAMETERS,
-  run,
-  toCursor,
-  toPageRequest,
-} from './call.ts';
+import { type AtomicHandler, PAGE_PARAMETERS, run, toCursor, toPageRequest } from './call.ts';
 
 export function describeLock({ name, holder, value, token, ttl }: HeldLock): object {
   return { name, holder, value: JSON.parse(value) as unknown, token, ttl_ms: ttl };
@@ -39,7 +32,7 @@ const createChangeHandler =
   async (call) => {
     const parameters = new QueryParameters(call.query, ['token', 'timeout_ms']);
     const name = parseKeyInPath(call.pathParameter);
-    const change = parseLockChange(await call.readText(), new URLSearchParams(call.query).get('token'));
+    const change = parseLockChange(await call.readText(), parameters.getText('token'));
     const { token } = change;
     if ((await run(call, parameters, kind, { name, ...change })).kind === 'done') return jsonReply({ token });
     throw new Problem(

@@ -70,10 +70,10 @@ const serve =
   };
 
 function handleWatch(context: AtomicContext, { request, response, query }: RouteCall): void {
-  const { keys, watchPosition } = new QueryParameters(query, ['key', 'prefix', 'lock', 'after']);
-  if (keys.length > 1) throw badRequest('name one key: watch several keys by several requests');
-  const { key, prefix, lock } = Object.fromEntries(new URLSearchParams(query));
-  const after = String(request.headers['last-event-id'] ?? '') || watchPosition;
+  const parameters = new QueryParameters(query, ['key', 'prefix', 'lock', 'after']);
+  if (parameters.keys.length > 1) throw badRequest('name one key: watch several keys by several requests');
+  const [key, prefix, lock] = ['key', 'prefix', 'lock'].map((name) => parameters.getText(name));
+  const after = String(request.headers['last-event-id'] ?? '') || parameters.watchPosition;
   const open = prepareCellWatch(context, { key, prefix, lock, after });
   if (!startEventStream(response)) return;
   const watcher = open({

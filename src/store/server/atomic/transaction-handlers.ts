@@ -8,14 +8,13 @@ import type {
 } from '../../../base/model/transaction.ts';
 import { KEY_CELLS } from '../../node/transactions/cell.ts';
 import { extractValue } from '../rest/kv-value.ts';
-import { parseKeyInPath, QueryParameters } from '../rest/parameters.ts';
-import { badRequest, Problem } from '../rest/problem.ts';
+import { parseKeyInPath, parseRepeatedHeader, QueryParameters } from '../rest/parameters.ts';
+import { badRequest, DetailedProblem, Problem } from '../rest/problem.ts';
 import { type HttpReply, jsonReply } from '../rest/reply.ts';
 import { parseTransaction } from './bodies.ts';
 import {
   type AtomicCall,
   type AtomicHandler,
-  DetailedProblem,
   PAGE_PARAMETERS,
   run,
   toCursor,
@@ -34,7 +33,7 @@ async function commit(
   for (const { key, value } of transaction.writes)
     if (value !== null) call.atomics.checkRoom(KEY_CELLS + key, value);
   const id = parameters.idempotencyToken?.id;
-  const attempt = call.headers['idempotency-repeated'] === 'false' ? 'first' : 'repeated';
+  const attempt = parseRepeatedHeader(call.headers) === false ? 'first' : 'repeated';
   const result = await run(call, parameters, 'transact', {
     transaction,
     token: id === undefined ? undefined : { id, attempt },
@@ -147,7 +146,7 @@ export const handleBackupQuery: AtomicHandler = async (call) => {
 
 export const handleBackupPage: AtomicHandler = async (call) => {
   const parameters = new QueryParameters(call.query, ['backup', 'limit', 'cursor', 'timeout_ms']);
-  const backup = new URLSearchParams(call.query).get('backup') ?? undefined;
+  const backup = parameters.getText('backup');
   const { after, limit } = toPageRequest(parameters);
   if ((backup === undefined) !== (after === undefined))
     throw badRequest('give both backup and cursor of the previous page, or neither for the first');

@@ -1,6 +1,7 @@
 import { fetchStatuses } from '../controller/node-requests.ts';
 import type { Worker } from '../controller/worker.ts';
 import { createNoNodeProblem, type WorkerPool } from '../controller/worker-pool.ts';
+import { QueryParameters } from '../rest/parameters.ts';
 import { badRequest, Problem } from '../rest/problem.ts';
 import { type HttpReply, jsonReply } from '../rest/reply.ts';
 import { requireKey, requireParameter } from './legacy-request.ts';
@@ -19,7 +20,7 @@ export async function handleLegacyControllerRoute(
   path: string,
   queryText: string,
 ): Promise<HttpReply | undefined> {
-  const query = new URLSearchParams(queryText);
+  const query = new QueryParameters(queryText, 'any');
   switch (path) {
     case '/setkey':
       return writeKey(pool, requireKey(query), requireParameter(query, 'value'));
@@ -90,7 +91,7 @@ async function forwardOrThrow(pool: WorkerPool, path: string): Promise<HttpReply
   return response;
 }
 
-function findWorker(pool: WorkerPool, query: URLSearchParams): Worker {
+function findWorker(pool: WorkerPool, query: QueryParameters): Worker {
   const slaveId = requireParameter(query, 'slaveId');
   const worker = pool.workers.find(({ number }) => String(number) === slaveId);
   if (worker === undefined) throw badRequest(`there is no slave ${slaveId}; GET /api/slaves lists them`);

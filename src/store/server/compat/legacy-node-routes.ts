@@ -1,5 +1,6 @@
 import type { Operation, OperationResult } from '../../../base/model/operation.ts';
 import type { NodeContext } from '../rest/node-routes.ts';
+import { QueryParameters } from '../rest/parameters.ts';
 import { Problem } from '../rest/problem.ts';
 import { type HttpReply, jsonReply } from '../rest/reply.ts';
 import { dumpRecords } from '../rest/status-routes.ts';
@@ -18,7 +19,7 @@ export function handleLegacyNodeRoute(
   switch (path) {
     case '/getKey':
     case '/setKey':
-      return handleKeyRoute(node.requestQueue, path, new URLSearchParams(query));
+      return handleKeyRoute(node.requestQueue, path, new QueryParameters(query, 'any'));
     case '/getData':
       return jsonReply(dumpRecords(node));
     // Older controllers call this to shrink the cluster: the node hands over its keys and exits.
@@ -33,7 +34,7 @@ export function handleLegacyNodeRoute(
 function handleKeyRoute(
   requestQueue: RequestQueue,
   path: '/getKey' | '/setKey',
-  query: URLSearchParams,
+  query: QueryParameters,
 ): Promise<HttpReply> {
   const key = requireKey(query);
   const operation: Operation =

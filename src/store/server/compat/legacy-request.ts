@@ -1,5 +1,5 @@
 import type { Key } from '../../../base/model/ids.ts';
-import { parseKey } from '../rest/parameters.ts';
+import { parseKey, type QueryParameters } from '../rest/parameters.ts';
 import { badRequest } from '../rest/problem.ts';
 
 /** Legacy routes that modify state although they use GET. A read-only token must not allow them. */
@@ -18,13 +18,13 @@ export function getEffectiveMethod(method: string, path: string): string {
 }
 
 /** Returns the `key` parameter. Throws `Problem` if it is missing or invalid. */
-export function requireKey(query: URLSearchParams): Key {
+export function requireKey(query: QueryParameters): Key {
   return parseKey(requireParameter(query, 'key'));
 }
 
 /** Returns a query parameter. Throws `Problem` if it is missing. */
-export function requireParameter(query: URLSearchParams, name: string): string {
-  const value = query.get(name);
-  if (value === null) throw badRequest(`?${name}= is missing`);
+export function requireParameter(query: QueryParameters, name: string): string {
+  const value = query.getText(name);
+  if (value === undefined) throw badRequest(`?${name}= is missing`);
   return value;
 }

@@ -1,3 +1,4 @@
+import { QueryParameters } from '../rest/parameters.ts';
 import { Problem } from '../rest/problem.ts';
 import type { NodeFault } from './fault-log.ts';
 
@@ -18,9 +19,9 @@ const MAX_FAULT_MS = 20_000;
 
 /** Returns the incident for a query such as `node=3&since=1700000000000`, or throws a 404 `Problem`. */
 export function findIncident(faults: readonly NodeFault[], query: string, now: number): Incident {
-  const parameters = new URLSearchParams(query);
-  const node = Number(parameters.get('node'));
-  const faultStart = Number(parameters.get('since'));
+  const parameters = new QueryParameters(query, 'any');
+  const node = Number(parameters.getText('node'));
+  const faultStart = Number(parameters.getText('since'));
   const fault = faults.find((candidate) => candidate.node_id === node && candidate.since === faultStart);
   if (fault === undefined)
     throw new Problem(

@@ -3,7 +3,7 @@ import type { IncomingHttpHeaders } from 'node:http';
 import { LIMITS } from '../limits.ts';
 import { readValueBody } from '../rest/body.ts';
 import { UNKNOWN_WRITE_ADVICE } from '../rest/kv-replies.ts';
-import { parseKeyInPath } from '../rest/parameters.ts';
+import { parseKeyInPath, QueryParameters } from '../rest/parameters.ts';
 import { Problem } from '../rest/problem.ts';
 import { type HttpReply, jsonReply } from '../rest/reply.ts';
 import type { Exchange } from '../rest/route-table.ts';
@@ -64,15 +64,12 @@ export function getWriteTimeoutMs(path: string, query: string): number {
 
 /** Proxies a read to whichever running node answers first. Throws `Problem` if none does. */
 export async function forwardRead(pool: WorkerPool, { request, path, query }: Exchange): Promise<HttpReply> {
-  const parameters = new URLSearchParams(query);
-  const timeoutMs = Number(parameters.get('timeout_ms') ?? READ_TIMEOUT_MS);
-  if (!parameters.has('timeout_ms')) parameters.set('timeout_ms', `${READ_TIMEOUT_MS}`);
+  const { timeoutMs } = new QueryParameters(query, 'any');
   const reply = await getFromAnyNode(
     pool,
-    `${path}?${parameters}`,
+    `${path}?${query}${timeoutMs === undefined ? `&timeout_ms=${READ_TIMEOUT_MS}` : ''}`,
     pickHeaders(request.headers, [OBSERVER_HEADER, 'if-none-match']),
-    // The node rejects an invalid `timeout_ms` itself, so any deadline will do for that case.
-    Number.isFinite(timeoutMs) ? timeoutMs : READ_TIMEOUT_MS,
+    timeoutMs,
   );
   return reply ?? throwNoReply(pool);
 }
@@ -93,7 +90,7 @@ export async function collectRecords(pool: WorkerPool, encodedKey: string): Prom
   const partition = await getFromAnyNode(pool, `/partition/${encodedKey}`);
   const fetchDump = async (worker: Worker) => {
     const nodeId = worker.nodeId;
-    const response = await getFromNode(pool, worker, `/debug/dump?key=${encodedKey}`);
+    const response = await getFromNode(pool, worker, `/debug/dump?key=${encodeURIComponent(key)}`);
     return { nodeId, dump: response?.status === 200 ? (JSON.parse(response.body) as Dump) : undefined };
   };
   const replies = await Promise.all(pool.workers.map(fetchDump));

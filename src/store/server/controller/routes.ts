@@ -15,7 +15,7 @@ import {
   textResponse,
 } from '../rest/openapi.ts';
 import { badRequest, Problem } from '../rest/problem.ts';
-import { type HttpReply, jsonReply, sendError } from '../rest/reply.ts';
+import { type HttpReply, jsonReply } from '../rest/reply.ts';
 import { parseRemovalMode } from '../rest/ring-changes.ts';
 import { createExchange, type Route, RouteTable } from '../rest/route-table.ts';
 import { routeRequest } from '../rest/router.ts';
@@ -185,14 +185,14 @@ export function createControllerHandler(
       : undefined,
   };
   return async (request, response) => {
-    const exchange = createExchange(request, response);
+    const exchange = createExchange(request, response, options.reportError);
     const { method, path } = exchange;
     try {
       if (await serveSite(options.siteFolder, exchange)) return;
       checkSameOrigin(options.compat ? getEffectiveMethod(method, path) : method, request.headers);
       await routeRequest(routing, exchange);
     } catch (error) {
-      sendError(response, error, options.reportError);
+      exchange.fail(error);
     }
   };
 }

@@ -17,8 +17,8 @@ import { computeEtag } from '../rest/etag.ts';
 import type { KvRoutes } from '../rest/kv.ts';
 import { handleListing } from '../rest/multi-key.ts';
 import { parseKey, parsePrefix } from '../rest/parameters.ts';
-import { Problem } from '../rest/problem.ts';
-import type { ResponseWriter } from '../rest/reply.ts';
+import { DetailedProblem, Problem } from '../rest/problem.ts';
+import { type ResponseWriter, toProblem } from '../rest/reply.ts';
 import {
   createUnreadyProblem,
   encodePositionToken,
@@ -122,17 +122,17 @@ function createUnaryHandler(
       callback(error, message);
     };
     const response = new ResponseCollector(call, (result) => {
-      record(result.httpStatus);
       const message = toMessage(result, call.request);
+      record(result.httpStatus);
       finish(message === undefined ? errorFromHttpResult(result) : null, message);
     });
     const onError = (error: unknown): void => {
       record(getHttpStatus(error));
-      finish(errorFromThrown(error, reportError));
+      finish(errorFromThrown(method, error, reportError));
     };
     const run = (): void => {
       try {
-        const pending = forwardToRest(options, method, call, response);
+        const pending = forwardToRest(options, method, call, response, onError);
         if (pending !== undefined) pending.catch(onError);
       } catch (error) {
         onError(error);
@@ -163,6 +163,7 @@ function forwardToRest(
   method: Method,
   call: UnaryCall,
   response: ResponseWriter,
+  fail: (error: unknown) => void,
 ) {
   accessControl.check(method, getHeader(call, 'authorization'));
   const { request } = call;
@@ -174,7 +175,8 @@ function forwardToRest(
       createQuery(request),
     );
   // `value` is JSON text. The REST handler validates it along with the rest of the body.
-  const kvRequest = { method, headers: createHeaders(request), readText: () => `{"value":${request.value}}` };
+  const readText = (): string => `{"value":${request.value}}`;
+  const kvRequest = { method, headers: createHeaders(request), readText, fail };
   return kv.handle(kvRequest, response, encodeURIComponent(request.key), createQuery(request));
 }
 
@@ -187,7 +189,7 @@ function handleWatch({ accessControl, watchers, tracing, reportError }: StoreOpt
     accessControl.check('GET', getHeader(call, 'authorization'));
     streamChanges(watchers, call);
   } catch (error) {
-    const statusError = errorFromThrown(error, reportError);
+    const statusError = errorFromThrown('GET', error, reportError);
     finalStatus = statusError.code;
     // grpc-js ends the call with the status of an emitted error.
     call.emit('error', statusError);
@@ -327,8 +329,13 @@ const GRPC_STATUS_BY_HTTP_STATUS: Readonly<Record<number, grpcStatus>> = {
   507: grpcStatus.RESOURCE_EXHAUSTED,
 };
 
+/** Percent-encoded, this fits into the 8 KiB of metadata that gRPC clients accept by default. */
+const MAX_DETAILS_BYTES = 2_048;
+
 /** Creates an error that grpc-js sends as the call's final status. */
-export function createGrpcError(httpStatus: number, details: string, isOutcomeUnknown = false) {
+export function createGrpcError(httpStatus: number, text: string, isOutcomeUnknown = false) {
+  // Encoding replaces half of a surrogate pair, which `JSON.parse` may quote, and on which grpc-js throws.
+  const details = Buffer.from(text).toString('utf8', 0, MAX_DETAILS_BYTES);
   const code = GRPC_STATUS_BY_HTTP_STATUS[httpStatus] ?? grpcStatus.INTERNAL;
   return Object.assign(new Error(details), { code: isOutcomeUnknown ? grpcStatus.UNKNOWN : code, details });
 }
@@ -341,10 +348,10 @@ function errorFromHttpResult({ httpStatus, body }: HttpResult) {
   return createGrpcError(httpStatus, details, body['outcome'] === 'unknown');
 }
 
-export function errorFromThrown(error: unknown, report: StoreOptions['reportError']) {
-  if (error instanceof Problem) return createGrpcError(error.status, error.message);
-  report(error);
-  return createGrpcError(500, 'internal error, a bug in Orrery: keep the request and the log of this node');
+export function errorFromThrown(method: string, error: unknown, report: StoreOptions['reportError']) {
+  const problem = toProblem(method, error, report);
+  const isOutcomeUnknown = problem instanceof DetailedProblem && problem.fields['outcome'] === 'unknown';
+  return createGrpcError(problem.status, problem.message, isOutcomeUnknown);
 }
 
 /** A stand-in for an HTTP response. It captures what the REST handler writes and passes that to `onReply`. */

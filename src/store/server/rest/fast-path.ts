@@ -115,11 +115,11 @@ class Connection implements ResponseWriter {
     this.#lastActiveAt = performance.now();
     this.#method = method;
     this.writableEnded = false;
-    const fail = (error: unknown): void => sendError(this, error, reportError);
+    const fail = (error: unknown): void => sendError(this, method, error, reportError);
     try {
       accessControl.check(method, authorization);
       const headers = ifNoneMatch === undefined ? NO_HEADERS : { 'if-none-match': ifNoneMatch };
-      const pending = kv.handle({ method, headers, readText: () => body }, this, encodedKey, query);
+      const pending = kv.handle({ method, headers, readText: () => body, fail }, this, encodedKey, query);
       if (pending !== undefined) pending.catch(fail);
     } catch (error) {
       fail(error);

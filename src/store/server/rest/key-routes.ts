@@ -111,9 +111,9 @@ export interface KeyContext {
   readonly watchers: WatchRegistry;
 }
 
-function handleKey({ kv }: KeyContext, { request, response, method, pathParameter, query }: RouteCall) {
+function handleKey({ kv }: KeyContext, { request, response, method, pathParameter, query, fail }: RouteCall) {
   const readText = (maxValueBytes: number) => readValueBody(request, maxValueBytes);
-  return kv.handle({ method, headers: request.headers, readText }, response, pathParameter, query);
+  return kv.handle({ method, headers: request.headers, readText, fail }, response, pathParameter, query);
 }
 
 /** The part of `NODE_ROUTES` that reads, writes, lists and watches keys, with its OpenAPI descriptions. */

@@ -17,7 +17,7 @@ import {
   sendWritten,
 } from './kv-replies.ts';
 import { extractValue } from './kv-value.ts';
-import { parseKeyInPath, QueryParameters } from './parameters.ts';
+import { parseKeyInPath, parseRepeatedHeader, QueryParameters } from './parameters.ts';
 import { badRequest, Problem } from './problem.ts';
 import { type ResponseWriter, sendBody, sendNotModified, sendProblem } from './reply.ts';
 
@@ -38,6 +38,8 @@ export interface KvRequest {
   readonly headers: IncomingHttpHeaders;
   /** Reads the body, with a promise if it has not fully arrived. Throws `Problem` if it is too large. */
   readonly readText: (maxValueBytes: number) => string | Promise<string>;
+  /** Responds to an error in a reply, which is sent inside a step of the node or from a timer. */
+  readonly fail: (error: unknown) => void;
 }
 
 /** A parsed request for one key, together with its response. */
@@ -156,6 +158,7 @@ export class KvRoutes {
   /** Reads the value, compares it with `ifMatch`, and replaces exactly that value. Null deletes it. */
   async #compareAndSwap(exchange: KeyExchange, ifMatch: string, value: string | null): Promise<void> {
     const { key, parameters, request, response, timeoutMs } = exchange;
+    const expiry = pickTtl(parameters);
     const deadline = performance.now() + timeoutMs;
     const readResult = await new Promise<OperationResult>((resolve) =>
       this.#submit({ kind: 'read', key, level: 'cas' }, exchange, resolve),
@@ -172,7 +175,7 @@ export class KvRoutes {
     if (!isMatch && !mayBeRetry)
       return wasAbsent ? sendNotFound(response) : sendProblem(response, createValueChangedProblem(key));
     const expected = isMatch ? currentValue : UNMATCHABLE_VALUE;
-    const swap = { kind: 'cas', key, expected, value, ...pickTtl(parameters) } as const;
+    const swap = { kind: 'cas', key, expected, value, ...expiry } as const;
     const remainingMs = Math.max(0, deadline - performance.now());
     this.#submitConditional({ ...exchange, timeoutMs: remainingMs }, swap, wasAbsent);
   }
@@ -210,7 +213,13 @@ export class KvRoutes {
       token === undefined ? operation : attachTokenOrThrow(operation, token, request),
       // Only a timeout that the client chose is passed on. The default allows extra time for large values.
       parameters.timeoutMs === undefined ? undefined : timeoutMs,
-      reply,
+      (result, decision) => {
+        try {
+          reply(result, decision);
+        } catch (error) {
+          request.fail(error);
+        }
+      },
       response,
     );
   }
@@ -246,7 +255,7 @@ function attachTokenOrThrow(operation: Operation, token: Token, request: KvReque
 
 /** Whether the client declares that it has not sent this write before. */
 function isFirstAttempt({ headers }: KvRequest): boolean {
-  return headers['idempotency-repeated'] === 'false';
+  return parseRepeatedHeader(headers) === false;
 }
 
 /** Applies the consistency level requested by the client, if any. */

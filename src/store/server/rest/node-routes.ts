@@ -128,11 +128,15 @@ export const NODE_ROUTES: Readonly<Record<string, Route<NodeContext>>> = {
     summary:
       'Make a node hand over its keys, leave the ring and exit; `?dead=true` removes it without a handover',
     parameters: [
-      queryParameter('dead', { const: true }, 'the node is permanently lost, so skip its handover'),
-      queryParameter('force', { const: true }, 'with `dead`: accept losing records that only lost nodes had'),
+      queryParameter('dead', { type: 'boolean' }, 'the node is permanently lost, so skip its handover'),
+      queryParameter(
+        'force',
+        { type: 'boolean' },
+        'with `dead`: accept losing records that only lost nodes had',
+      ),
       queryParameter(
         'permanent',
-        { const: true },
+        { type: 'boolean' },
         'the node keeps running outside the ring, and stays out after a restart',
       ),
     ],

@@ -11,28 +11,35 @@ import { badRequest, Problem } from './problem.ts';
 export const LEVELS = ['one', 'quorum', 'linearizable', 'cas'] as const satisfies readonly Level[];
 
 const DEFAULT_KEYS_PER_PAGE = 100;
+const SWITCH_VALUES: ReadonlyMap<string, boolean> = new Map(
+  Object.entries({ true: true, 1: true, false: false, 0: false }),
+);
 
 /**
  * Typed access to a request's query parameters, and to its idempotency headers. The constructor throws a 400
- * `Problem` for a parameter that is not in `allowedNames`, and each getter throws one for an invalid value.
+ * `Problem` for a parameter that is not in `allowedNames`, and each getter throws one for an invalid value. So a
+ * parameter that a request does not use is ignored, and a handler must get the others before it calls the node.
  */
 export class QueryParameters {
+  readonly #query: string;
   /** Undefined if the query string is empty. */
   readonly #searchParams: URLSearchParams | undefined;
   /** The request's `Idempotency-Key`, which makes a retried compare-and-set write apply at most once. */
   readonly idempotencyToken: Token | undefined;
 
-  constructor(query: string, allowedNames: readonly string[], headers: IncomingHttpHeaders = {}) {
+  constructor(query: string, allowedNames: readonly string[] | 'any', headers: IncomingHttpHeaders = {}) {
+    this.#query = query;
     this.idempotencyToken = parseIdempotencyToken(headers);
     if (query === '') return;
     this.#searchParams = new URLSearchParams(query);
+    if (allowedNames === 'any') return;
     for (const name of this.#searchParams.keys())
       if (!allowedNames.includes(name))
         throw badRequest(`there is no parameter '${name}' here; allowed: ${allowedNames.join(', ')}`);
   }
 
   get level(): Level | undefined {
-    const level = this.#get('level');
+    const level = this.getText('level');
     if (level === undefined) return undefined;
     const validLevel = LEVELS.find((candidate) => candidate === level);
     if (validLevel === undefined) throw badRequest(`level is '${level}'; allowed: ${LEVELS.join(', ')}`);
@@ -45,7 +52,7 @@ export class QueryParameters {
 
   get ttl(): Ticks | undefined {
     const milliseconds = this.#integer('ttl_ms', 1, LIMITS.ttlMs);
-    if (this.#boolean('keep_ttl')) {
+    if (this.getSwitch('keep_ttl')) {
       if (milliseconds !== undefined)
         throw badRequest('keep_ttl and ttl_ms exclude each other: send only one');
       return KEEP_TTL;
@@ -63,37 +70,37 @@ export class QueryParameters {
   }
 
   get prefix(): string {
-    return parsePrefix(this.#get('prefix') ?? '');
+    return parsePrefix(this.getText('prefix') ?? '');
   }
 
   /** The bounds and direction of a listing. Undefined if it has the defaults. */
   get range(): KeyRange | undefined {
     const [start, end] = ['start', 'end'].map((name) => {
-      const text = this.#get(name);
+      const text = this.getText(name);
       return text === undefined ? undefined : parseKey(text);
     });
     if (start !== undefined && end !== undefined && start > end)
       throw badRequest('start is after end: swap them; to list backwards, add reverse=true');
-    const isReversed = this.#boolean('reverse');
+    const isReversed = this.getSwitch('reverse');
     return start === undefined && end === undefined && !isReversed ? undefined : { start, end, isReversed };
   }
 
   /** Whether hints for unavailable replicas count toward the quorum of a write. */
   get sloppy(): boolean {
-    return this.#boolean('sloppy');
+    return this.getSwitch('sloppy');
   }
 
   get includesExpiry(): boolean {
-    return this.#boolean('expires');
+    return this.getSwitch('expires');
   }
 
   get includesValues(): boolean {
-    return this.#boolean('values');
+    return this.getSwitch('values');
   }
 
   /** The key after which a listing continues, decoded from the `cursor` parameter. */
   get cursorKey(): Key | undefined {
-    const cursor = this.#get('cursor');
+    const cursor = this.getText('cursor');
     if (cursor === undefined) return undefined;
     const bytes = Buffer.from(cursor, 'base64url');
     // Node skips invalid characters when decoding, so validate by encoding again.
@@ -106,27 +113,40 @@ export class QueryParameters {
 
   /** The position from which a watch resumes, from the `after` parameter. */
   get watchPosition(): string | undefined {
-    return this.#get('after');
+    return this.getText('after');
   }
 
   /** The values of the repeatable `key` parameter. */
   get keys(): readonly Key[] {
-    return this.#searchParams?.getAll('key').map(parseKey) ?? [];
+    return this.#getAll('key').map(parseKey);
   }
 
-  #get(name: string): string | undefined {
-    return this.#searchParams?.get(name) ?? undefined;
+  getText(name: string): string | undefined {
+    if (this.#searchParams?.has(name) !== true) return undefined;
+    const texts = this.#getAll(name);
+    const other = texts.find((text) => text !== texts[0]);
+    if (other !== undefined) throw badRequest(`${name} is both '${texts[0]}' and '${other}': send only one`);
+    return texts[0];
   }
 
-  #boolean(name: string): boolean {
-    const text = this.#get(name);
-    if (text !== undefined && text !== 'true' && text !== 'false')
-      throw badRequest(`${name} is '${text}'; allowed: true, false`);
-    return text === 'true';
+  getSwitch(name: string): boolean {
+    const text = this.getText(name);
+    const isOn = text !== undefined && SWITCH_VALUES.get(text.toLowerCase());
+    if (isOn === undefined) throw badRequest(`${name} is '${text}'; allowed: true, false`);
+    return isOn;
+  }
+
+  #getAll(name: string): readonly string[] {
+    const texts = this.#searchParams?.getAll(name) ?? [];
+    if (!texts.some(hasReplacementCharacter)) return texts;
+    // Invalid UTF-8 decodes to U+FFFD, but so does the valid escape of that character.
+    const masked = new URLSearchParams(this.#query.replace(/%EF%BF%BD/gi, '_'));
+    if (!masked.getAll(name).some(hasReplacementCharacter)) return texts;
+    throw badRequest(`${name} is not percent-encoded UTF-8: encode it as UTF-8, and write % as %25`);
   }
 
   #integer(name: string, min: number, max: number): number | undefined {
-    const text = this.#get(name);
+    const text = this.getText(name);
     if (text === undefined) return undefined;
     const value = Number(text);
     if (!/^\d+$/.test(text) || value < min || value > max)
@@ -135,13 +155,19 @@ export class QueryParameters {
   }
 }
 
-/** A client sets `Idempotency-Repeated: true` if it may have sent this write before. */
+const hasReplacementCharacter = (text: string): boolean => text.includes('\ufffd');
+
+/** Whether the client may have sent this write before. Undefined if it does not say. */
+export function parseRepeatedHeader(headers: IncomingHttpHeaders): boolean | undefined {
+  return SWITCH_VALUES.get(String(headers['idempotency-repeated']).toLowerCase());
+}
+
 function parseIdempotencyToken(headers: IncomingHttpHeaders): Token | undefined {
-  const { 'idempotency-key': id, 'idempotency-repeated': repeated } = headers;
+  const id = headers['idempotency-key'];
   if (id === undefined) return undefined;
   if (typeof id !== 'string' || !/^[\x21-\x7e]{8,64}$/.test(id))
     throw badRequest('Idempotency-Key must be 8 to 64 printable characters, never used before on this key');
-  return { id, repeated: repeated === 'true' };
+  return { id, repeated: parseRepeatedHeader(headers) === true };
 }
 
 /** Decodes and validates a percent-encoded key from a URL path. Throws `Problem` if it is invalid. */

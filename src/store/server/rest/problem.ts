@@ -22,6 +22,20 @@ export class Problem extends Error {
   }
 }
 
+/** A `Problem` whose body has more fields (RFC 9457, §3.2). */
+export class DetailedProblem extends Problem {
+  readonly fields: Readonly<Record<string, unknown>>;
+
+  constructor(status: number, title: string, detail: string, fields: Readonly<Record<string, unknown>>) {
+    super(status, title, detail);
+    this.fields = fields;
+  }
+
+  override get body(): string {
+    return JSON.stringify({ ...(JSON.parse(super.body) as object), ...this.fields });
+  }
+}
+
 /** Creates a 405 error that lists the `allowed` methods. */
 export const methodNotAllowed = (method: string, allowed: readonly string[]): Problem =>
   new Problem(405, 'No such method', `${method} is not possible here; allowed: ${allowed.join(', ')}`, [

@@ -1,6 +1,7 @@
-import type { ServerResponse } from 'node:http';
+import { ServerResponse } from 'node:http';
+import { isSafeMethod } from './access-control.ts';
 import { IDLE_TIMEOUT_MS } from './http-server.ts';
-import { Problem } from './problem.ts';
+import { DetailedProblem, Problem } from './problem.ts';
 
 /** Alternating header names and values, the form that node:http writes fastest. */
 type HeaderList = readonly string[];
@@ -75,12 +76,23 @@ export function sendProblem(response: ResponseWriter, problem: Problem): void {
   sendBody(response, problem.status, problem.body, headers, 'application/problem+json');
 }
 
-/** Responds to a handler's error. Anything but a `Problem` is a bug, which is reported and becomes a 500. */
-export function sendError(response: ResponseWriter, error: unknown, report: (error: unknown) => void): void {
-  if (error instanceof Problem) return sendProblem(response, error);
+/** Anything but a `Problem` is a bug, which is reported and becomes a 500. A write may have happened before it. */
+export function toProblem(method: string, error: unknown, report: (error: unknown) => void): Problem {
+  if (error instanceof Problem) return error;
   report(error);
-  sendProblem(
-    response,
-    new Problem(500, 'Internal error', 'this is a bug in Orrery: keep the request and the log of this node'),
-  );
+  const detail = 'this is a bug in Orrery: keep the request and the log of this node';
+  const fields = isSafeMethod(method) ? {} : { outcome: 'unknown' };
+  return new DetailedProblem(500, 'Internal error', detail, fields);
+}
+
+/** Responds to a handler's error. A response that has begun is cut off, so that it cannot pass for a whole one. */
+export function sendError(
+  response: ResponseWriter,
+  method: string,
+  error: unknown,
+  report: (error: unknown) => void,
+): void {
+  const problem = toProblem(method, error, report);
+  if (response instanceof ServerResponse && response.headersSent) response.destroy();
+  else sendProblem(response, problem);
 }

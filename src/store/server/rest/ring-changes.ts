@@ -9,6 +9,7 @@ import type { LiveNode } from '../live-node.ts';
 import type { Log } from '../log.ts';
 import { StorageError } from '../storage/storage-error.ts';
 import { readBodyField } from './body.ts';
+import { QueryParameters } from './parameters.ts';
 import { badRequest, Problem } from './problem.ts';
 import { type HttpReply, jsonReply } from './reply.ts';
 
@@ -248,9 +249,10 @@ function checkNotLastOwner({ owners, target = owners }: Epoch, id: NodeId): void
 
 /** Parses the query of `DELETE /cluster/nodes/{id}`. Throws `Problem` for unknown parameters. */
 export function parseRemovalMode(query: string): RemovalMode {
-  // Sorted, so that their order in the URL does not matter.
-  const parameters = [...new URLSearchParams(query)].map((pair) => pair.join('=')).sort();
+  const names = ['dead', 'force', 'permanent'];
+  const parameters = new QueryParameters(query, names);
+  const switches = names.filter((name) => parameters.getSwitch(name)).map((name) => `${name}=true`);
   for (const [mode, modeQuery] of Object.entries(REMOVAL_QUERIES))
-    if (parameters.join('&') === modeQuery) return mode as RemovalMode;
+    if (switches.join('&') === modeQuery) return mode as RemovalMode;
   throw badRequest(`unknown parameters ?${query}; allowed: dead=true, dead=true&force=true, permanent=true`);
 }

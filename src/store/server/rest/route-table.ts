@@ -1,8 +1,9 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { assert } from '../../../base/lib/assert.ts';
+import { getEffectiveMethod } from '../compat/legacy-request.ts';
 import type { RouteDescription } from './openapi.ts';
 import { methodNotAllowed, Problem } from './problem.ts';
-import { type HttpReply, sendReply } from './reply.ts';
+import { type HttpReply, sendError, sendReply } from './reply.ts';
 
 /** A request and its response, with the URL split into path and query. */
 export interface Exchange {
@@ -11,6 +12,8 @@ export interface Exchange {
   readonly method: string;
   readonly path: string;
   readonly query: string;
+  /** Responds to an error; see `sendError`. */
+  readonly fail: (error: unknown) => void;
 }
 
 /** The argument of a route handler. */
@@ -31,14 +34,20 @@ export interface Route<Context> extends RouteDescription {
 const METHODS = ['GET', 'HEAD', 'PUT', 'POST', 'DELETE'];
 
 /** Splits the URL into path and query. Accepts the absolute URLs of proxies too (RFC 9112, §3.2.2). */
-export function createExchange(request: IncomingMessage, response: ServerResponse): Exchange {
+export function createExchange(
+  request: IncomingMessage,
+  response: ServerResponse,
+  reportError: (error: unknown) => void,
+): Exchange {
   const { method = 'GET', url = '/' } = request;
   // Replaces the scheme and host with `/`. Any other target, such as `*`, just gets that prefix.
   const target = url.startsWith('/') ? url : url.replace(/^(https?:\/\/[^/?#]*\/?)?/i, '/');
   const queryIndex = target.indexOf('?');
   const path = queryIndex === -1 ? target : target.slice(0, queryIndex);
   const query = queryIndex === -1 ? '' : target.slice(queryIndex + 1);
-  return { request, response, method, path, query };
+  const fail = (error: unknown): void =>
+    sendError(response, getEffectiveMethod(method, path), error, reportError);
+  return { request, response, method, path, query, fail };
 }
 
 interface RouteMatch<Context> {

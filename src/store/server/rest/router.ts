@@ -3,7 +3,7 @@ import { performance } from 'node:perf_hooks';
 import { getEffectiveMethod } from '../compat/legacy-request.ts';
 import type { SpanResult, Tracing } from '../tracing/tracing.ts';
 import type { AccessControl } from './access-control.ts';
-import { type HttpReply, sendError, sendReply } from './reply.ts';
+import { type HttpReply, sendReply } from './reply.ts';
 import { createExchange, type Exchange, type RouteTable } from './route-table.ts';
 
 /** What a node or the cluster controller needs to route a request. */
@@ -49,7 +49,7 @@ export function createRouter<Context>(options: RouterOptions<Context>): RequestL
   const { routes, recordRequest, reportError, tracing } = options;
   return (request, response) => {
     const startedAt = performance.now();
-    const exchange = createExchange(request, response);
+    const exchange = createExchange(request, response, reportError);
     const { method, path } = exchange;
     // Only key requests count as load. Watches are left out because they can last for hours.
     const isKeyRequest =
@@ -58,8 +58,7 @@ export function createRouter<Context>(options: RouterOptions<Context>): RequestL
       response.once('finish', () =>
         recordRequest(method, response.statusCode, (performance.now() - startedAt) / 1_000),
       );
-    const handleRequest = (): void =>
-      void routeRequest(options, exchange).catch((error) => sendError(response, error, reportError));
+    const handleRequest = (): void => void routeRequest(options, exchange).catch(exchange.fail);
     if (tracing === undefined || PROBE_PATHS.has(path) || request.headers[OBSERVER_HEADER] !== undefined)
       return handleRequest();
     const { traceparent } = request.headers;

@@ -1,5 +1,5 @@
 import { performance } from 'node:perf_hooks';
-import { assert } from '../../../base/lib/assert.ts';
+import { assert, InvariantError } from '../../../base/lib/assert.ts';
 import { ChurnMap } from '../../../base/lib/churn-map.ts';
 import type { BatchedRequest, ClientTimeouts, WatchOptions } from '../../../base/model/client-input.ts';
 import { type NodeId, type RequestId, requestId } from '../../../base/model/ids.ts';
@@ -52,6 +52,8 @@ export interface RuntimeEnvironment {
   readonly note: (note: Note) => void;
   /** Called when a step throws, which leaves the node's state invalid. */
   readonly onFailure: (error: Error) => void;
+  /** Called when the receiver of a reply throws. The step goes on. */
+  readonly onReplyError: (error: unknown) => void;
   /** Records each input before the node processes it. */
   readonly flightRecorder?: FlightRecorder | undefined;
 }
@@ -263,13 +265,21 @@ export class Runtime implements Effects {
     this.#environment.flightRecorder?.observer.onReply(request, result);
     const openOperation = this.#openOperations.get(request);
     this.#openOperations.delete(request);
-    openOperation?.reply(result, openOperation.decision, oversize);
+    try {
+      openOperation?.reply(result, openOperation.decision, oversize);
+    } catch (error) {
+      this.#reportReplyError(error);
+    }
   }
 
   replyKeys(request: RequestId, page: KeyPage, getResult?: GetScanResult): void {
     const onReply = this.#listings.get(request);
     this.#listings.delete(request);
-    onReply?.(page, getResult);
+    try {
+      onReply?.(page, getResult);
+    } catch (error) {
+      this.#reportReplyError(error);
+    }
   }
 
   deliver(watch: RequestId, event: WatchEvent): void {
@@ -283,6 +293,12 @@ export class Runtime implements Effects {
       if (openOperation !== undefined) openOperation.decision = note;
     }
     this.#environment.note(note);
+  }
+
+  /** An error in the receiver leaves the node's state valid, unless it is a failed assertion. */
+  #reportReplyError(error: unknown): void {
+    if (error instanceof InvariantError) throw error;
+    this.#environment.onReplyError(error);
   }
 
   #registerOperation(reply: ReplyHandler): RequestId {

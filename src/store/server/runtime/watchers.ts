@@ -30,6 +30,7 @@ export interface WatchedRing {
 export class WatchRegistry {
   readonly #getRuntime: () => Runtime | undefined;
   readonly getUnreadyReason: () => string | undefined;
+  readonly #onReplyError: (error: unknown) => void;
   /** Runs only while there are watches. */
   #readinessTimer: NodeJS.Timeout | undefined;
   readonly #watchers = new Set<Watcher>();
@@ -37,7 +38,12 @@ export class WatchRegistry {
   readonly #settledFeeds = new Map<string, WatchFeed>();
 
   /** @param getRuntime returns undefined while the node is not serving */
-  constructor(getRuntime: () => Runtime | undefined, getUnreadyReason: () => string | undefined) {
+  constructor(
+    getRuntime: () => Runtime | undefined,
+    getUnreadyReason: () => string | undefined,
+    onReplyError: (error: unknown) => void,
+  ) {
+    this.#onReplyError = onReplyError;
     this.#getRuntime = getRuntime;
     this.getUnreadyReason = getUnreadyReason;
   }
@@ -59,7 +65,15 @@ export class WatchRegistry {
     const runtime = must(this.#getRuntime(), 'runtime: a watch needs a serving node');
     const feed = new WatchFeed(runtime, request, this.#settledFeeds);
     const watcher = new Watcher(feed, {
-      send: client.send,
+      send: (events) => {
+        try {
+          return client.send(events);
+        } catch (error) {
+          this.#onReplyError(error);
+          watcher.close('it could not send an event, which is a bug in Orrery; keep its log');
+          return true;
+        }
+      },
       end: (unreadyReason) => {
         // `close` may be called more than once, but the response must end only once.
         if (this.#watchers.delete(watcher)) client.end(unreadyReason);

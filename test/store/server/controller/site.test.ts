@@ -11,7 +11,7 @@ import { send } from '../clients.ts';
 test('the page says how to build it if it is missing, and other paths are left to the routes', async (t) => {
   const folder = temporaryFolder(t);
   const server = createServer((request, response) => {
-    void serveSite(folder, createExchange(request, response)).then(
+    void serveSite(folder, createExchange(request, response, t.log)).then(
       (answered) => answered || response.writeHead(418).end(),
     );
   });

@@ -28,7 +28,7 @@ test('a conditional write has one timeout for its read and its write', async (t)
   const status = await new Promise((resolve) => {
     const response = { destroyed: false, writableEnded: false, writeHead: resolve, end: () => {} };
     void kv.handle(
-      { method: 'PUT', headers, readText: () => '{"value":2}' },
+      { method: 'PUT', headers, readText: () => '{"value":2}', fail: resolve },
       response,
       'k',
       `timeout_ms=${TIMEOUT_MS}`,
