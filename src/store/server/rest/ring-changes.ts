@@ -254,5 +254,7 @@ export function parseRemovalMode(query: string): RemovalMode {
   const switches = names.filter((name) => parameters.getSwitch(name)).map((name) => `${name}=true`);
   for (const [mode, modeQuery] of Object.entries(REMOVAL_QUERIES))
     if (switches.join('&') === modeQuery) return mode as RemovalMode;
-  throw badRequest(`unknown parameters ?${query}; allowed: dead=true, dead=true&force=true, permanent=true`);
+  throw badRequest(
+    `?${query} is no way to remove a node; allowed: dead=true, dead=true&force=true, permanent=true`,
+  );
 }
