@@ -34,6 +34,8 @@ export class ReadSession {
   readonly #connection: ClientConnection;
   readonly #clientTimeoutMs: number | undefined;
   readonly #timeoutMs: number;
+  /** The wait for replicas that send nothing at all. By default it is one operation timeout, half of `#timeoutMs`. */
+  readonly #silenceMs: number;
   readonly #startedAt = performance.now();
   /** The replicas that sent nothing during a step that failed. */
   readonly #silentNodes = new Set<NodeId>();
@@ -47,6 +49,7 @@ export class ReadSession {
     this.#connection = connection;
     this.#clientTimeoutMs = clientTimeoutMs;
     this.#timeoutMs = clientTimeoutMs ?? queue.defaultTimeoutMs;
+    this.#silenceMs = clientTimeoutMs ?? queue.defaultTimeoutMs / 2;
   }
 
   get isPastHalfTime(): boolean {
@@ -55,7 +58,7 @@ export class ReadSession {
 
   /** Whether the read needs a replica that has already been silent for a whole timeout of this session. */
   isHopeless(read: Operation): boolean {
-    const since = performance.now() - this.#timeoutMs;
+    const since = performance.now() - this.#silenceMs;
     const membership = this.#getRuntime()?.core?.membership;
     if (since < this.#startedAt || membership === undefined) return false;
     // A healthy node is also silent if nobody asks it anything.
@@ -80,8 +83,6 @@ export class ReadSession {
   /** If nothing arrives for `turnMs`, a step that has time for another attempt gives its share to those that wait. */
   async #attempt(step: ReadStep, deadline: number, turnMs: number): Promise<StepOutcome | 'preempted'> {
     const [budget, sentAt] = [this.#queue.readBudget, performance.now()];
-    const transferDeadline =
-      this.#clientTimeoutMs === undefined ? sentAt + TRANSFER_TIMEOUTS * this.#timeoutMs : deadline;
     let heldBytes = step.getBytes();
     let wake = (): void => {};
     const onReply = (): void => {
@@ -94,7 +95,7 @@ export class ReadSession {
     try {
       for (let now = sentAt; heldBytes > 0; now = performance.now()) {
         if (this.#connection.destroyed || this.#getRuntime() === undefined) return 'failed';
-        if (now >= transferDeadline || (now >= deadline && !this.#isArriving(step, sentAt))) {
+        if (this.#isOverdue(step, sentAt, deadline)) {
           for (const node of this.#listReplicas(step.listOpenReads()))
             if (!this.#isHeard(node, sentAt)) this.#silentNodes.add(node);
           return 'failed';
@@ -115,12 +116,23 @@ export class ReadSession {
     }
   }
 
+  #isOverdue(step: ReadStep, sentAt: number, deadline: number): boolean {
+    const now = performance.now();
+    if (this.#clientTimeoutMs !== undefined) return now >= deadline;
+    if (now >= deadline)
+      return now >= sentAt + TRANSFER_TIMEOUTS * this.#timeoutMs || !this.#isArriving(step, sentAt);
+    const reads = now - sentAt < this.#silenceMs ? [] : step.listOpenReads();
+    return reads.length > 0 && !reads.some((read) => this.#hasLiveReplicas(read, sentAt));
+  }
+
+  #hasLiveReplicas(read: Operation, since: number): boolean {
+    return this.#hasEnough(read, (node) => this.#isHeard(node, since));
+  }
+
   /** Whether a read's replicas are alive, and its reply may be part of a large message or wait behind one. */
   #isArriving(step: ReadStep, sentAt: number): boolean {
     const since = performance.now() - this.#queue.defaultTimeoutMs / 2;
-    const alive = step
-      .listOpenReads()
-      .filter((read) => this.#hasEnough(read, (node) => this.#isHeard(node, sentAt)));
+    const alive = step.listOpenReads().filter((read) => this.#hasLiveReplicas(read, sentAt));
     return this.#listReplicas(alive).some((node) => this.#queue.peers.getArrivals(node).largeAt > since);
   }
 
