@@ -1,8 +1,10 @@
 /** Splits the flags `--set NAME=VALUE,…`. Names and values are checked when the testcase is loaded. */
 
+import { existsSync, statSync } from 'node:fs';
 import { badUsage } from '../base/os/user-error.ts';
 import { locateTestcase } from '../runner/open/examples.ts';
 import type { StatedValues, Variation } from '../runner/run/variation.ts';
+import { warn } from './output.ts';
 
 /** A longer table cannot be read, and its chart even less. */
 const MAX_COMBINATIONS = 200;
@@ -46,7 +48,12 @@ export function parseVariation(
 /** Like a testcase, the file may be one of the examples. */
 export function parseProtocolFlag(file: string | undefined): string | undefined {
   if (file === '') throw badUsage('--protocol needs the file of a node, such as my-node.ts');
-  return file && locateTestcase(file);
+  if (file === undefined) return undefined;
+  const [located, source] = [locateTestcase(file), file.replace(/js$/, 'ts')];
+  if (located !== file) warn(`there is no ${file} here, so Orrery's own ${located} runs`);
+  else if ([file, source].every(existsSync) && statSync(source).mtimeMs > statSync(file).mtimeMs)
+    warn(`${file} is older than ${source}; to run the source, pass --protocol ${source}`);
+  return located;
 }
 
 /** Lists all combinations of the values. The first name changes most slowly. */

@@ -12,6 +12,7 @@ import { readTutorialFiles } from './tutorial-files.ts';
 
 /** Extensions of the source files that scenarios refer to: protocols, services and programs. */
 const CODE_EXTENSIONS = ['.ts', '.js', '.mjs', '.py'];
+const SKELETON_CONFIG = join(EXAMPLES_FOLDER, 'own-node', 'tsconfig.json');
 
 export interface ExamplesOptions {
   /** Example files or folders. Empty means all. */
@@ -110,6 +111,6 @@ function listFilesToCopy(name: string): readonly string[] {
   const extensions = isFolder ? [...FOLDER_SCAN_EXTENSIONS, ...CODE_EXTENSIONS] : CODE_EXTENSIONS;
   return readdirSync(folder, { recursive: isFolder, encoding: 'utf8' })
     .map((file) => join(folder, file))
-    .filter((file) => file === path || extensions.includes(extname(file)))
+    .filter((file) => file === path || file === SKELETON_CONFIG || extensions.includes(extname(file)))
     .map((file) => relative(EXAMPLES_FOLDER, file));
 }

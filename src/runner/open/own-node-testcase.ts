@@ -35,15 +35,34 @@ export function prepareOwnNodeTestcase(source: TestcaseText, nodeFile: string): 
     else settings[name] = parseSetting(name, value, program.getDefaults(), nodeFile);
   const plain = prepareVariedTestcase({ ...source, set: source.set && scenarioValues });
   const protocol = { file: nodeFile, program, ownNode: { settings } };
+  const remarks = Object.keys(set).flatMap(
+    (name) => describeIgnored(name, program.getDefaults(), bundle) ?? [],
+  );
   return {
     ...plain,
     ...getVariation(source),
     source: { ...source, program: bundle },
-    build: (seed) => withOwnNode(plain.build(seed), protocol, file),
+    build: (seed) => withOwnNode(plain.build(seed), protocol, file, remarks),
   };
 }
 
-function withOwnNode(scenario: Scenario, protocol: CustomProtocol, file: string): Scenario {
+/** Says why a value of `--set` does not reach the node. */
+function describeIgnored(name: string, defaults: NodeSettings, bundle: string): string | undefined {
+  if (!(name in defaults)) return undefined;
+  if (SCENARIO_NAMES.includes(name))
+    return `--set ${name} changes the scenario, and not the node's setting ${name}; rename that setting`;
+  // Matches `.name`, `["name"]` and `{ name } =`.
+  const word = name.replaceAll(/\W/g, '\\$&');
+  if (new RegExp(`[."]${word}\\b|\\b${word}\\b[^{}]*\\}\\s*[=),]`).test(bundle)) return undefined;
+  return `--set ${name} seems to have no effect, since the node's code does not read settings.${name}`;
+}
+
+function withOwnNode(
+  scenario: Scenario,
+  protocol: CustomProtocol,
+  file: string,
+  settingRemarks: readonly string[],
+): Scenario {
   const { replicas = 0, readQuorum = 0, writeQuorum = 0 } = findOwnQuorums({ protocol }) ?? {};
   const checkers = scenario.expectations.map(({ checker }) => checker);
   const replaced = checkers.filter((checker) => STATE_CHECKERS.includes(checker));
@@ -65,7 +84,7 @@ function withOwnNode(scenario: Scenario, protocol: CustomProtocol, file: string)
     expectations: scenario.expectations.filter(
       ({ checker }) => !replaced.includes(checker) && !(mayMissWrites && checker === 'quorum-reads'),
     ),
-    remarks: [...scenario.remarks, ...remarks.filter((remark) => remark !== false)],
+    remarks: [...scenario.remarks, ...settingRemarks, ...remarks.filter((remark) => remark !== false)],
   };
 }
 

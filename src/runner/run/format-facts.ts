@@ -46,15 +46,26 @@ export function formatQuorumWarning({ quorum, replicas }: RunFacts['settings']):
   return `quorums of ${quorum} among ${replicas} replicas need not overlap, so a read can miss a write; the setting quorum=${majorityOf(replicas)} is a majority`;
 }
 
-function formatKeys({ figures, settings: { replicas }, fatalCrashes, returnedKeys = 0 }: RunFacts): string {
+function formatKeys({
+  figures,
+  settings: { replicas },
+  fatalCrashes,
+  returnedKeys = 0,
+  violations,
+}: RunFacts): string {
   const { keys, replicatedKeys, underReplicatedKeys, lostKeys, deletedKeys } = figures;
-  const copies = `${NUMBER_WORDS[replicas] ?? replicas} current ${replicas === 1 ? 'replica' : 'replicas'}`;
+  // The figures count the copies on all nodes, whether or not those are the replicas.
+  const [one, several] =
+    violations.length > 0 ? ['copy somewhere', 'copies somewhere'] : ['replica', 'replicas'];
+  const wrongCopy = violations.find(({ key }) => key !== undefined);
+  const copies = `${NUMBER_WORDS[replicas] ?? replicas} current ${replicas === 1 ? one : several}`;
   return [
     keys > 0 && `${replicatedKeys} of ${keys} ${replicatedKeys === 1 ? 'has' : 'have'} ${copies}`,
     underReplicatedKeys > 0 && formatCount(underReplicatedKeys, 'has fewer', 'have fewer'),
     lostKeys > 0 && formatCount(lostKeys, 'is LOST', 'are LOST') + formatCause(fatalCrashes),
     deletedKeys > returnedKeys && formatCount(deletedKeys - returnedKeys, 'is deleted', 'are deleted'),
     returnedKeys > 0 && formatReturned(returnedKeys),
+    wrongCopy?.kind,
   ]
     .filter(Boolean)
     .join('; ');

@@ -82,14 +82,14 @@ export function simulate(
   } finally {
     dbgLog?.end();
     stats?.flush();
-  }
-  if (messageCountLog !== undefined && messageCounter !== undefined) {
-    // The digest owns the buffer of those batches, so flushing it delivers the last one.
-    recorder.digest.flush();
-    const lines = new LineBuffer(messageCountLog);
-    // Strip each chunk's trailing newline, since `LineBuffer` adds its own.
-    for (const chunk of messageCounter.chunks(scenario.endTick)) lines.add(chunk.slice(0, -1));
-    lines.flush();
+    if (messageCountLog !== undefined && messageCounter !== undefined) {
+      // The digest owns the buffer of those batches, so flushing it delivers the last one.
+      recorder.digest.flush();
+      const lines = new LineBuffer(messageCountLog);
+      // Strip each chunk's trailing newline, since `LineBuffer` adds its own.
+      for (const chunk of messageCounter.chunks(scenario.endTick)) lines.add(chunk.slice(0, -1));
+      lines.flush();
+    }
   }
   const { sentCount, receivedCount } = recorder;
   return {

@@ -75,8 +75,12 @@ export function createProgram(
     Object.getOwnPropertyDescriptors({ ...real.globals, ...globals }),
   );
   let isLoading = false;
-  const evaluate = (): unknown => {
+  const evaluate = (settings: NodeSettings = {}): unknown => {
     const scope = createScope(environment, globalPrototype, () => isLoading);
+    // The bundle assigns to it: see `exposeSettings`.
+    Object.defineProperty(scope.module, 'settings', {
+      set: (defaults) => Object.assign(defaults ?? {}, settings),
+    });
     isLoading = true;
     try {
       bundle(scope);
@@ -88,7 +92,7 @@ export function createProgram(
   return {
     readExports: evaluate,
     start: (node, settings) => {
-      const exports = evaluate();
+      const exports = evaluate(settings);
       Object.assign(getSettings(exports), settings);
       return startProtocol(
         getProtocol(exports, exportName) as Protocol | ProtocolClass,

@@ -45,6 +45,7 @@ export class ProtocolNode implements ServingNode {
     // `guest` is the trace's word for a custom protocol.
     assert(message.kind === 'guest', 'expected a guest message, got', message.kind);
     const { text } = message;
+    this.#options.progress.message = text;
     this.#runStep(now, () => this.#receive(this.#options.getHostNumber(from), text));
   }
 

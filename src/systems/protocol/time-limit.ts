@@ -16,6 +16,8 @@ const EXTRA_MS_PER_NODE = 100;
 const UNCHECKED_IDLE_TICKS = 1_000;
 /** A shorter limit for a tick that is already known to hang. */
 const KNOWN_HANG_LIMIT_MS = 100;
+/** With more steps per node than this, a tick that times out without being stuck in one step is a flood. */
+const FLOOD_STEPS_PER_NODE = 100;
 
 /** The message for a tick that timed out but finished when replayed, so that the protocol is not at fault. */
 export const MACHINE_BUSY_MESSAGE =
@@ -28,6 +30,8 @@ export interface Progress {
   /** The host that ran the last step, and its local time. */
   host: number;
   now: number;
+  /** The last message that a node of a custom protocol has received. */
+  message?: string;
 }
 
 /** A hosting whose nodes run a user's code. */
@@ -130,14 +134,19 @@ function runWithoutTimeLimit(play: (isSliceOver: () => boolean) => void): boolea
 function locateLoop(
   replay: Simulation<ServingNode>,
   { locateEndlessLoop }: LoadedCode,
-  { tick }: HungTick,
-  { host, now }: Progress,
+  { tick, steps: stepsBefore }: HungTick,
+  { host, now, steps, message }: Progress,
 ): CustomProtocolError {
   while (replay.world.now < tick) replay.playTick();
   const origin = { host, hostAndTime: getHosting(replay).formatHostAndTime(host, now) };
-  return createLoopError(
-    locateEndlessLoop?.(() => replay.playTick()),
-    { origin },
+  const location = locateEndlessLoop?.(() => replay.playTick());
+  const isStuck = getHosting(replay).progress.steps === steps;
+  const isCrowded = steps - stepsBefore > FLOOD_STEPS_PER_NODE * replay.world.hosts.length;
+  if (location === undefined || message === undefined || isStuck || !isCrowded)
+    return createLoopError(location, { origin });
+  return new CustomProtocolError(
+    `a flood of messages keeps this tick from ending; check whether each message causes several more. The last one began with ${message.slice(0, 60)}`,
+    { kind: 'endless-loop', origin },
   );
 }
 

@@ -80,11 +80,17 @@ export function formatScenarioResult(
   ];
 }
 
-/** Formats a score such as `5/6 expectations met`, with one per checker, and the points if there are any. */
-export function formatScore({ rows, points }: Pick<ScenarioResult, 'rows' | 'points'>): string {
+/** Formats a score such as `5/6 expectations met`, with one per checker or impossible state, and the points if there are any. */
+export function formatScore({
+  rows,
+  points,
+  facts,
+}: Pick<ScenarioResult, 'rows' | 'points' | 'facts'>): string {
   const shownRows = withoutIdleRows(rows);
-  if (shownRows.length === 0) return points === undefined ? 'nothing was checked' : formatTotal(points);
-  const score = `${shownRows.filter((row) => row.met).length}/${shownRows.length} expectations met`;
+  if (shownRows.length === 0 && points !== undefined) return formatTotal(points);
+  const total = shownRows.length + (facts?.violations.length ?? 0);
+  if (total === 0) return 'nothing was checked';
+  const score = `${shownRows.filter((row) => row.met).length}/${total} expectations met`;
   return points === undefined ? score : `${score}, ${formatTotal(points)}`;
 }
 

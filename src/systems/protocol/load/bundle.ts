@@ -2,6 +2,7 @@
  * Bundles a custom protocol (user code that replaces the store) with esbuild, so that each simulated node can
  * evaluate its own copy.
  */
+
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -10,13 +11,9 @@ import { missingFileError } from '../../../base/os/missing-file.ts';
 import { badInput } from '../../../base/os/user-error.ts';
 import { createGlobals } from '../../sandbox/globals/create-globals.ts';
 import { EventLoop } from '../../sandbox/globals/event-loop.ts';
-import {
-  formatErrorPosition,
-  getOutputText,
-  listBuildErrors,
-  loadEsbuild,
-} from '../../sandbox/load/esbuild.ts';
+import { formatErrorPosition, listBuildErrors } from '../../sandbox/load/esbuild.ts';
 import { createScope, parseProtocolName } from '../create-program.ts';
+import { buildFromSources } from './build-from-sources.ts';
 import { ALLOWED_BUILTINS, suggestAlternative } from './builtin-modules.ts';
 import { createEntrySettings, type ProtocolEntry } from './entry.ts';
 
@@ -55,10 +52,9 @@ export function bundleProtocol(scenarioFile: string, protocol: string): string {
   const path = resolve(dirname(scenarioFile), file);
   if (!existsSync(path)) throw missingFileError(path, 'a file that exports the protocol');
   const options = createBuildOptions(createEntrySettings(path, name));
-  const { buildSync } = loadEsbuild('a custom protocol');
   try {
-    const result = buildSync(options);
-    return appendSourceMap(replaceHelpers(getOutputText(result, '.js')), getOutputText(result, '.map'));
+    const [script, map] = buildFromSources(options);
+    return appendSourceMap(exposeSettings(replaceHelpers(script)), map);
   } catch (error) {
     const [firstError] = listBuildErrors(error);
     if (firstError === undefined) throw error;
@@ -95,6 +91,13 @@ function createBuildOptions(entry: ProtocolEntry): Esbuild.BuildOptions {
     // Never written, but an external source map requires an output name.
     outfile: 'protocol.js',
   };
+}
+
+/** Passes the settings to `module.settings` where they are defined, so that `--set` precedes any code that copies them. */
+function exposeSettings(script: string): string {
+  const [, name = 'settings'] = /^ {2}settings: \(\) => (\w+)/m.exec(script) ?? [];
+  const definition = new RegExp(`^(var ${name}|(module\\.)?exports\\.settings) = `, 'm');
+  return script.replace(definition, '$&module.settings = ');
 }
 
 /** Redirects esbuild's helpers to the simulator's. Adds no lines, so the source map stays valid. */

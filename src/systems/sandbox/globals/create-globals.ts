@@ -87,6 +87,8 @@ export function createGlobals(loop: EventLoop, realm: Realm): SimulatedEnvironme
     },
     modules: {
       'orrery-sim': defineAssertions(loop),
+      // It has only types, but `verbatimModuleSyntax` keeps the import of `import { type … }`.
+      'orrery-sim/protocol': {},
       crypto: { ...crypto, ...defineRandomModule(loop, realm, crypto), webcrypto: crypto },
       events: defineEvents(promiseClass),
       perf_hooks: { performance },
