@@ -6,6 +6,8 @@ import { createInterface } from 'node:readline';
 import type { ExecutionContext } from 'ava';
 import test from 'ava';
 import { formatFragment } from '../../src/cli/play/link.ts';
+import { OWN_CODES } from '../../src/runner/report/recording/message-kinds.ts';
+import { EVENT_KINDS } from '../../src/runner/run/event-kinds.ts';
 import { application, temporaryFolder, testcases } from '../cli/application.ts';
 import { follow } from '../cli/follow.ts';
 import { editReference, OTHER_HASH, writeNode } from '../store/own/edited-node.ts';
@@ -155,7 +157,7 @@ inBrowser(
 
     writeFileSync(file, editReference([['this.count += 1;', 'null.x;']]));
     await page.reload();
-    t.regex(await page.getByRole('alert').innerText(), /tick 100.*node\.ts:\d+/);
+    t.regex(await page.locator('[data-headline] .what').innerText(), /tick 100.*node\.ts:\d+/);
     writeFileSync(file, editReference([['stabilizer.tick();', '']]));
     await page.reload();
     await page.locator('[data-tab="story"]').click();
@@ -164,3 +166,38 @@ inBrowser(
     await page.close();
   },
 );
+
+inBrowser(
+  'a node that uses modules of Node opens at its failure, with its periodic messages hidden',
+  async (t) => {
+    const source = (
+      check: string,
+    ) => `import assert from 'node:assert'; import { createHash } from 'node:crypto';
+    export default (node) => { node.setTimer('t', 9); return {
+      elapsed() { node.setTimer('t', 9); node.send(1, { type: 'beat' }); },
+      replicas: (key) => [createHash('md5').update(Buffer.from(key)).digest()[0] % 8 + 1, 9, 10],
+      records: () => new Map(),
+      requested(request, { kind }) { if (kind === 'update') node.send(node.id % 10 + 1, { kind, request }); },
+      received(_, { request }) { if (request) { assert(${check}); node.served(request, true); } } }; };`;
+    const file = writeNode(t, source('true'));
+    const [, url] = await play(t, join(testcases, 'update.conf'), '--protocol', file);
+    for (const [check, headline] of [
+      ['true', /has not stored/],
+      ["false, 'oops'", /tick 151: .*oops.*node\.ts:7/],
+    ] as const) {
+      writeFileSync(file, source(check));
+      const { page, complaints } = await openAt(url);
+      await page.waitForURL(/at=15[12][.&].*key=24AQL/);
+      t.regex(await page.locator('[data-headline]').innerText(), headline);
+      await page.locator('[data-tab="messages"]').click();
+      await page.getByRole('button', { name: 'beat', pressed: false }).waitFor();
+      await page.getByText(/^1 message from tick/).waitFor();
+      t.deepEqual(complaints, []);
+      await page.close();
+    }
+  },
+);
+
+test("the codes of an own node's messages are those of no other kind", (t) => {
+  t.true(EVENT_KINDS.length <= OWN_CODES.first);
+});

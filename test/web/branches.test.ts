@@ -3,6 +3,7 @@ import { must } from '../../src/base/lib/assert.ts';
 import { formatScenario } from '../../src/runner/open/parse/format-scenario.ts';
 import type { ScenarioChange } from '../../src/runner/report/recording/change.ts';
 import { getKindCode } from '../../src/runner/report/recording/event-log.ts';
+import { buildScenario } from '../../src/runner/report/session/build-scenario.ts';
 import { ScenarioError } from '../../src/sim/scenario/scenario-error.ts';
 import { findFirstDifference } from '../../src/web/branches/branch.ts';
 import { describeChanges } from '../../src/web/branches/describe-changes.ts';
@@ -14,7 +15,6 @@ import {
   slowDown,
 } from '../../src/web/branches/fault-changes.ts';
 import { delayPacket, deliverFirst, dropPacket } from '../../src/web/branches/packet-changes.ts';
-import { buildScenario } from '../../src/web/simulator/build-scenario.ts';
 import { playTestcase } from './play-testcase.ts';
 
 const AT = 60;

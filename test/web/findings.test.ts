@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
+import { Session } from '../../src/runner/report/session/session.ts';
 import { labelVerdict } from '../../src/runner/report/terminal/verdict-label.ts';
 import { markViolations } from '../../src/web/findings/finding-events.ts';
-import { Session } from '../../src/web/simulator/session.ts';
 import { EventTimes } from '../../src/web/world/event-times.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 

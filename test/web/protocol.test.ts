@@ -1,11 +1,11 @@
 import test from 'ava';
 import { tick } from '../../src/base/model/time.ts';
+import { sampleCopies } from '../../src/runner/report/session/sample-copies.ts';
 import { simulateHostState } from '../../src/runner/run/host-state.ts';
 import { findFirstDifference } from '../../src/web/branches/branch.ts';
 import { findChangedResults } from '../../src/web/branches/changed-results.ts';
 import { createRequestChange, listVerbs } from '../../src/web/branches/request-change.ts';
 import { createBadge, formatDamage } from '../../src/web/findings/damage.ts';
-import { sampleCopies } from '../../src/web/simulator/sample-copies.ts';
 import { playTestcase } from './play-testcase.ts';
 
 const read = playTestcase('read.conf');

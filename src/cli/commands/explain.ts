@@ -31,7 +31,10 @@ export const explainCommand = defineCommand({
       .option('checker', textFlag('checker whose verdict to explain', 'the first that fails'))
       .option(
         'futures',
-        textFlag('number of alternative futures to simulate per sampled tick', 'up to 200; for services, 0'),
+        textFlag(
+          'number of alternative futures to simulate per sampled tick',
+          'up to 200; for services and own nodes, 0',
+        ),
       )
       .option('time', textFlag('time limit for shrinking a run of services first, or 0', '10s'))
       .option('report', textFlag('folder for report.html', 'folder of the run'))

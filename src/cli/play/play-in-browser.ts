@@ -18,8 +18,8 @@ import { serveFile } from '../../store/server/static-folder.ts';
 import { out, warn } from '../output.ts';
 import { withFinding } from '../race/with-finding.ts';
 import { formatFragment } from './link.ts';
-import { formatProtocolModule } from './protocol-module.ts';
 import { NO_CHANGES, RunRoutes } from './run-routes.ts';
+import { SessionRoute } from './session-route.ts';
 import { findOrBuildSite } from './site.ts';
 
 export interface PlayOptions extends Omit<RunTarget, 'target'> {
@@ -30,9 +30,6 @@ export interface PlayOptions extends Omit<RunTarget, 'target'> {
   /** 0 picks any free port. */
   readonly port: number;
 }
-
-/** The URL path from which the player loads a run's custom protocol. */
-const PROTOCOL_PATH = '/protocol.js';
 
 /**
  * Implements the `play` command: serves the browser player on loopback until SIGINT or SIGTERM. Most runs are
@@ -47,10 +44,10 @@ export async function playInBrowser({
   ...flags
 }: PlayOptions): Promise<ExitStatus> {
   const run = target === undefined ? undefined : openRun(target, seed, warn, flags);
-  const serveRun = (routes: RunRoutes | undefined): Promise<ExitStatus> =>
-    serve(createRequestHandler(run, routes, findOrBuildSite()), choosePagePath(run, changes), port);
+  const serveRun = (routes: RunRoutes | SessionRoute | undefined): Promise<ExitStatus> =>
+    serve(createRequestHandler(routes, findOrBuildSite()), choosePagePath(run, changes), port);
   if (run?.scenario.race === undefined)
-    return serveRun(run && needsNodeJs(run) ? new RunRoutes(run, changes) : undefined);
+    return serveRun(run && needsNodeJs(run) ? new RunRoutes(run, changes) : run && new SessionRoute(run));
   if (changes.length > 0) throw badUsage(NO_CHANGES);
   return withFinding(run, { name: 'play', paint: PLAIN }, ({ finding, record }) =>
     serveRun(
@@ -83,25 +80,13 @@ async function serve(handler: RequestListener, pagePath: string, port: number): 
   return EXIT.ok;
 }
 
-/** Serves the routes that simulate the run, its custom protocol, and the player's static files. */
+/** Serves the routes that simulate the run, and the player's static files. */
 function createRequestHandler(
-  run: OpenedRun | undefined,
-  routes: RunRoutes | undefined,
+  routes: RunRoutes | SessionRoute | undefined,
   siteFolder: string,
 ): RequestListener {
   return (request, response) => {
     if (routes?.handle(request, response)) return;
-    // Rebundle on every request, so that reloading the page picks up edits to the protocol.
-    const protocol =
-      request.url === PROTOCOL_PATH && run !== undefined && routes === undefined
-        ? formatProtocolModule(run)
-        : undefined;
-    if (protocol !== undefined) {
-      response
-        .writeHead(200, { 'content-type': 'text/javascript', 'cache-control': 'no-store' })
-        .end(protocol);
-      return;
-    }
     void serveFile(siteFolder, request, response).then((isServed) => {
       if (!isServed) response.writeHead(404, { 'content-type': 'text/plain' }).end('not found\n');
     });

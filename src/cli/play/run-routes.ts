@@ -89,13 +89,13 @@ const LOOPBACK_HOST = /^(127\.0\.0\.1|localhost|\[::1\])(:\d+)?$/;
  * Guards against CSRF and DNS rebinding. Any website can send requests to loopback, but only this server's
  * own page may start programs.
  */
-function isFromThisPage({ headers }: IncomingMessage): boolean {
+export function isFromThisPage({ headers }: IncomingMessage): boolean {
   const { host = '', origin } = headers;
   // Browsers do not let another site send JSON without a CORS preflight, which this server never approves.
   const isJson = headers['content-type'] === 'application/json';
   return isJson && LOOPBACK_HOST.test(host) && origin === `http://${host}`;
 }
 
-function reply(response: ServerResponse, status: number, contentType: string, text: string): void {
+export function reply(response: ServerResponse, status: number, contentType: string, text: string): void {
   response.writeHead(status, { 'content-type': contentType, 'cache-control': 'no-store' }).end(text);
 }

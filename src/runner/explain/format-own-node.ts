@@ -16,7 +16,7 @@ export function draftOwnOperationLines(trace: OperationTrace, wording: Wording):
       wording,
     ),
     ...replicaResults.map((result) =>
-      draftLine(result, `${wording.name(result.node)} ${formatResult(result)} operation ${id}`),
+      draftLine(result, `${wording.name(result.node)} ${formatServed(result)} operation ${id}`),
     ),
   ];
   if (replied === undefined) return lines;
@@ -29,7 +29,7 @@ export function draftOwnOperationLines(trace: OperationTrace, wording: Wording):
   ];
 }
 
-function formatResult({ note: { verb, success, value } }: ReplicaResult): string {
+export function formatServed({ note: { verb, success, value } }: Pick<ReplicaResult, 'note'>): string {
   if (verb === 'read') return `finds ${success ? formatValue(value) : 'no value'} for`;
   return success ? 'applies' : 'refuses';
 }

@@ -7,6 +7,14 @@ import type { Scenario } from './scenario.ts';
 export const SETTLE_TICKS = 300;
 const REPLICAS = 3;
 
+/** Where an explanation of an own node's impossible state begins to look. */
+export interface StateClue {
+  readonly key?: string;
+  readonly member?: number;
+  /** Absent if only the state at the end is wrong. */
+  readonly tick?: number;
+}
+
 export interface Quorums {
   readonly replicas: number;
   readonly readQuorum: number;

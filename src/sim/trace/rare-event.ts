@@ -70,7 +70,8 @@ export const RARE_EVENTS: VariantTable<SimulatorEvent, UncodedField, [Wording]> 
   'fault-installed': {
     code: 9,
     fields: { fault: uint, name: text, groups: optional(list(list(uint))) },
-    format: ({ fault, name }) => `fault ${fault} begins: ${name}`,
+    format: ({ fault, name, groups }, wording) =>
+      `fault ${fault} begins: ${name}${groups ? ` of ${groups.map((group) => wording.names(group)).join(' | ')}` : ''}`,
   },
   'fault-removed': { code: 10, fields: { fault: uint }, format: ({ fault }) => `fault ${fault} ends` },
   healed: { code: 11, fields: {}, format: () => 'everything is healed' },

@@ -2,6 +2,7 @@
 
 import type { Key, NodeId } from '../../base/model/ids.ts';
 import { groupBy } from '../../check/collections.ts';
+import type { StateClue } from '../../sim/scenario/own-node.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { StoreView } from '../../sim/world/hosted-node.ts';
 import { Placement } from '../checks/placement.ts';
@@ -42,7 +43,7 @@ export function hasOtherRing(node: StoreView, { hosts }: Scenario): boolean {
     .some((key) => node.getReplicas(key)[0] !== placement.getReplicas(key)[0]);
 }
 
-export function findWrongMembers({ nodes, rings }: Survey): StateViolation | undefined {
+export function findWrongMembers({ nodes, rings }: Survey): (StateViolation & StateClue) | undefined {
   const running = new Set<number>(nodes.map(({ id }) => id));
   for (const {
     members,
@@ -53,12 +54,14 @@ export function findWrongMembers({ nodes, rings }: Survey): StateViolation | und
     if (missing !== undefined)
       return {
         kind: 'a running node is no member',
+        member: missing,
         why: `node ${missing} is running at the end, but node ${node} has never reported it as joined, or not again after removing it`,
       };
     const crashed = members.find((id) => !running.has(id));
     if (crashed !== undefined)
       return {
         kind: 'a crashed node stays a member',
+        member: crashed,
         why: `node ${crashed} has long been down at the end, but node ${node} has never removed it, or has let it join again`,
       };
   }

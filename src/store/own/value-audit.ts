@@ -1,5 +1,6 @@
 import type { Key } from '../../base/model/ids.ts';
 import { addToList } from '../../check/collections.ts';
+import type { StateClue } from '../../sim/scenario/own-node.ts';
 import type { StoreView } from '../../sim/world/hosted-node.ts';
 import type { ClientWrite, WriteHistory } from '../checks/write-history.ts';
 import { formatNodes } from '../facts/ring-audit.ts';
@@ -22,8 +23,8 @@ export class ValueAudit {
   /** When a crash last took the only current copy of a key. */
   readonly #lossTicks = new Map<Key, number>();
   #checkedCount = 0;
-  #unstored: StateViolation | undefined;
-  #revoked: StateViolation | undefined;
+  #unstored: (StateViolation & StateClue) | undefined;
+  #revoked: (StateViolation & StateClue) | undefined;
 
   constructor(history: WriteHistory) {
     this.#history = history;
@@ -38,6 +39,8 @@ export class ValueAudit {
     if (this.#replicasByWrite.get(write)?.includes(replica))
       this.#revoked ??= {
         kind: 'a replica refuses a write that it has applied',
+        key: write.key,
+        tick,
         why: `node ${replica.id} applied ${formatWrite(write)}, and refused the same request at tick ${tick}; give a repeated request the same vote`,
       };
   }
@@ -50,6 +53,7 @@ export class ValueAudit {
       if (value === write.value || this.#history.findLastTick(write.key, value) >= write.beginTick) continue;
       this.#unstored ??= {
         kind: 'a replica has not stored what it acknowledged',
+        tick,
         key: write.key,
         why: `node ${replica.id} reported success at tick ${tick} for ${formatWrite(write)}, but then held ${formatRecord(record)}`,
       };
@@ -66,7 +70,7 @@ export class ValueAudit {
   }
 
   /** Returns the violations that no repair could undo. */
-  listViolations({ copies }: Survey): readonly (StateViolation | undefined)[] {
+  listViolations({ copies }: Survey): readonly ((StateViolation & StateClue) | undefined)[] {
     const denied = this.#acknowledgements.find(({ write }) => write.endTick === -Infinity);
     const invented = [...copies].flatMap(([key, held]) =>
       held
@@ -84,7 +88,7 @@ export class ValueAudit {
     return [
       this.#unstored,
       this.#revoked,
-      { kind: 'a stored write is answered as failed', why, key: denied.write.key },
+      { kind: 'a stored write is answered as failed', why, key: denied.write.key, tick: denied.tick },
     ];
   }
 

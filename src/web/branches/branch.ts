@@ -1,7 +1,7 @@
 import type { ScenarioChange } from '../../runner/report/recording/change.ts';
 import type { EventLog } from '../../runner/report/recording/event-log.ts';
 import type { Playback } from '../../runner/report/recording/playback.ts';
-import type { OpenedRun } from '../simulator/simulator.ts';
+import type { OpenedRun } from '../../runner/report/session/simulator.ts';
 import { EventTimes } from '../world/event-times.ts';
 import { PacketIndex } from '../world/packet-index.ts';
 import { WorldTimeline } from '../world/world-timeline.ts';

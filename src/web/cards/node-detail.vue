@@ -3,9 +3,9 @@
 
 import { ref, shallowRef, watch } from 'vue';
 import { formatCount } from '../../base/lib/words.ts';
+import type { HostDetail } from '../../runner/report/session/simulator.ts';
 import { formatKey, formatValue } from '../../sim/trace/format/name.ts';
 import { usePlayer } from '../player/player.ts';
-import type { HostDetail } from '../simulator/simulator.ts';
 import LegibleText from '../style/legible-text.vue';
 import MemberTable from './member-table.vue';
 

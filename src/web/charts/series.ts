@@ -1,9 +1,9 @@
 import { formatCount } from '../../base/lib/words.ts';
 import { getKindCode, NO_EVENT, OUTCOMES } from '../../runner/report/recording/event-log.ts';
 import type { RecordCounts } from '../../runner/report/recording/stored-records.ts';
+import type { CopySample } from '../../runner/report/session/sample-copies.ts';
 import type { Branch } from '../branches/branch.ts';
 import { compareRingViews } from '../ring/views.ts';
-import type { CopySample } from '../simulator/sample-copies.ts';
 import { hostColorName } from '../style/palette.ts';
 import { countOpinions } from '../world/world-state.ts';
 

@@ -1,10 +1,20 @@
-import { ref, shallowRef } from 'vue';
-import type { Family } from '../world/families.ts';
+import { reactive, ref } from 'vue';
+import type { Playback } from '../../runner/report/recording/playback.ts';
+import { listMessageGroups, type MessageGroup } from '../world/families.ts';
 
 /** The filter of the message diagram and the event list. It is page-wide, so it survives switching tabs. */
 export const filter = {
-  /** Gossip (`members`) is hidden by default because it outnumbers all other messages. */
-  hiddenFamilies: shallowRef<ReadonlySet<Family>>(new Set(['members'])),
+  /** What the user has chosen, by the label of the group. */
+  isShownByLabel: reactive(new Map<string, boolean>()),
   /** If set, only events that involve this node are shown. */
   onlyNode: ref<number>(),
 };
+
+/** Gossip and other periodic messages are hidden by default, because they outnumber the rest. */
+export function isShown({ label, family }: MessageGroup): boolean {
+  return filter.isShownByLabel.get(label) ?? family !== 'members';
+}
+
+export function findHiddenCodes(playback: Playback): ReadonlySet<number> {
+  return new Set(listMessageGroups(playback).flatMap((group) => (isShown(group) ? [] : group.codes)));
+}

@@ -11,9 +11,8 @@ import { usePlayer } from '../player/player.ts';
 import { createPacketMenu } from '../ring/actions.ts';
 import { Palette } from '../style/palette.ts';
 import { useCanvas } from '../style/use-canvas.ts';
-import { FAMILIES, familyIndexOf } from '../world/families.ts';
 import { PacketIndex } from '../world/packet-index.ts';
-import { filter } from './filter.ts';
+import { filter, findHiddenCodes } from './filter.ts';
 import { listLifelines } from './lifelines.ts';
 import MessageFilter from './message-filter.vue';
 import { findPacketAt } from './packet-at.ts';
@@ -42,12 +41,13 @@ const runContent = computed(() => {
   const faultEvents = worldEvents
     .filter(({ event }) => 'node' in event && event.kind !== 'noted')
     .map(({ at: eventIndex }) => eventIndex);
-  const { hiddenFamilies, onlyNode } = filter;
-  const isUnfiltered = hiddenFamilies.value.size === 0 && onlyNode.value === undefined;
+  const { onlyNode } = filter;
+  const hiddenCodes = findHiddenCodes(branch.playback);
+  const isUnfiltered = hiddenCodes.size === 0 && onlyNode.value === undefined;
   const passesFilter = (eventIndex: number): boolean => {
     const node = onlyNode.value;
     if (node !== undefined && log.node[eventIndex] !== node && log.peer[eventIndex] !== node) return false;
-    return !hiddenFamilies.value.has(FAMILIES[familyIndexOf(log.message[eventIndex] as number)] ?? 'members');
+    return !hiddenCodes.has(log.message[eventIndex] as number);
   };
   return {
     branch,

@@ -51,7 +51,7 @@ const LOST = FAMILIES.indexOf('lost');
  * fainter.
  */
 const OPACITY = FAMILIES.map(
-  (name) => ({ members: 0.2, lost: 0.4, operations: 0.9, repair: 0.9, ownership: 0.9 })[name],
+  (name) => ({ members: 0.2, lost: 0.4, operations: 0.9, repair: 0.9, ownership: 0.9, other: 0.9 })[name],
 );
 
 const LIFELINE_STYLES = [

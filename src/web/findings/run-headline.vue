@@ -40,7 +40,12 @@ const remark = computed(() => {
   if (rowIndex === undefined) return verdict === 'holds' ? 'The testcase expects or allows this.' : '';
   return rows[rowIndex]?.met === true ? 'The testcase is there to show this.' : '';
 });
-const damage = computed(() => formatDamage(outcome.value?.facts));
+const damage = computed(() => {
+  const facts = outcome.value?.facts;
+  // An own node's impossible state is a finding of its own.
+  const isFinding = !fork.value && props.findings.inOrder.value.some(({ steps }) => steps);
+  return formatDamage(facts && isFinding ? { ...facts, violations: [] } : facts);
+});
 const unmetExpectations = computed(() => outcome.value && describeUnmetExpectations(outcome.value));
 /** The 1-based position of the selected failure among all failures; 0 if none is selected. */
 const failurePosition = computed(() => {

@@ -2,6 +2,7 @@ import { type ComputedRef, computed, type ShallowRef, shallowRef, watch } from '
 import type { Story } from '../../runner/explain/story.ts';
 import type { RunFindings } from '../../runner/report/recording/finding.ts';
 import type { Player } from '../player/player.ts';
+import { viewAround } from '../player/time-range.ts';
 import { listFaultIntervals } from '../world/fault-intervals.ts';
 import type { ShownFinding } from './finding-events.ts';
 
@@ -66,6 +67,8 @@ export function useFindings(player: Player, linkHasTime: () => boolean): Finding
     selectWithoutSeeking(finding);
     player.isPlaying.value = false;
     if (finding.key !== undefined) player.selectedKey.value = finding.key;
+    if (player.currentBranch.value?.playback.runsOwnNode)
+      player.setVisibleRange(viewAround(finding.from, finding.to + 1, player.fullRange));
     player.goToEventCount(finding.moment);
   }
 

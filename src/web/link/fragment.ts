@@ -1,6 +1,6 @@
 import { tryParseJson } from '../../base/lib/json.ts';
 import { isScenarioChange, type ScenarioChange } from '../../runner/report/recording/change.ts';
-import type { RunRequest } from '../simulator/simulator.ts';
+import type { RunRequest } from '../../runner/report/session/simulator.ts';
 import { compressText, decompressText } from './compress.ts';
 
 /**

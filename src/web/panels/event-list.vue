@@ -7,7 +7,7 @@ import { computed, onMounted, ref, shallowRef, watch } from 'vue';
 import { lowerBound } from '../../base/lib/lower-bound.ts';
 import { getKindCode } from '../../runner/report/recording/event-log.ts';
 import ActionMenu from '../controls/action-menu.vue';
-import { filter } from '../diagram/filter.ts';
+import { filter, findHiddenCodes } from '../diagram/filter.ts';
 import MessageFilter from '../diagram/message-filter.vue';
 import { usePlayer } from '../player/player.ts';
 import { listPacketActions } from '../ring/actions.ts';
@@ -26,9 +26,10 @@ const { matches: searchMatches, isSearching } = useEventSearch(player, query);
 
 /** The event shown in each row of the list. */
 const eventIndexes = computed(() => {
-  if (log.value === undefined) return new Int32Array();
-  return filterEvents(log.value, {
-    hiddenFamilies: filter.hiddenFamilies.value,
+  const playback = player.currentBranch.value?.playback;
+  if (playback === undefined) return new Int32Array();
+  return filterEvents(playback.log, {
+    hiddenCodes: findHiddenCodes(playback),
     node: filter.onlyNode.value,
     candidates: searchMatches.value,
   });

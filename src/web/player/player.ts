@@ -2,12 +2,12 @@ import { computed, type InjectionKey, inject, type Ref, ref, type ShallowRef, sh
 import { must } from '../../base/lib/assert.ts';
 import type { ScenarioChange } from '../../runner/report/recording/change.ts';
 import { getNodeName } from '../../runner/report/recording/playback.ts';
+import type { OpenedRun, RunRequest, Simulator } from '../../runner/report/session/simulator.ts';
 import type { HistoryReport } from '../../runner/report/terminal/history-report.ts';
 import { type Branch, createBranch } from '../branches/branch.ts';
 import { findChangedResults } from '../branches/changed-results.ts';
 import { describeChanges } from '../branches/describe-changes.ts';
 import type { ArgsOf, RunMethod, RunSource } from '../simulator/run-source.ts';
-import type { OpenedRun, RunRequest, Simulator } from '../simulator/simulator.ts';
 import { CancelledRun } from '../simulator/simulator-threads.ts';
 import type { WorldState } from '../world/world-state.ts';
 import { NORMAL_SPEED } from './speeds.ts';

@@ -1,4 +1,4 @@
-import type { RunRequest } from '../simulator/simulator.ts';
+import type { RunRequest } from '../../runner/report/session/simulator.ts';
 import type { RunMetadata } from './run-metadata.ts';
 
 /**

@@ -1,7 +1,7 @@
 import type { RecordedRun } from '../../runner/report/recording/recorded-run.ts';
+import type { HostDetail, StoredValue } from '../../runner/report/session/simulator.ts';
 import type { MemberRow } from '../../sim/world/hosted-node.ts';
 import { getRingView } from '../ring/views.ts';
-import type { HostDetail, StoredValue } from '../simulator/simulator.ts';
 import { EventTimes } from '../world/event-times.ts';
 import { getOpinion, OPINION } from '../world/world-state.ts';
 import { WorldTimeline } from '../world/world-timeline.ts';

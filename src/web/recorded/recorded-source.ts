@@ -1,7 +1,7 @@
 import { must } from '../../base/lib/assert.ts';
 import type { RecordedRun } from '../../runner/report/recording/recorded-run.ts';
+import type { OpenedRun, RunRequest, Simulator } from '../../runner/report/session/simulator.ts';
 import type { ArgsOf, ForkSupport, RunMethod, RunSource } from '../simulator/run-source.ts';
-import type { OpenedRun, RunRequest, Simulator } from '../simulator/simulator.ts';
 import { inspectRecorded } from './inspect-recorded.ts';
 
 /** The per-run `Simulator` methods, taking a recording in place of the run ID. */

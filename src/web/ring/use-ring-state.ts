@@ -46,7 +46,10 @@ export function useRingState(
     return `${ids}` === `${previousIds}` ? (previousIds ?? ids) : ids;
   });
   /** The positions of an own node's ring are only known if it uses the built-in one. */
-  const hasPositions = computed(() => !runs.branch.playback.outcome.facts?.hasOtherRing);
+  const hasPositions = computed(() => {
+    const { outcome, runsOwnNode } = runs.branch.playback;
+    return outcome.facts ? !outcome.facts.hasOtherRing : !runsOwnNode;
+  });
   const placedNodes = computed(() =>
     placeNodes(
       nodeIds.value,

@@ -33,7 +33,8 @@ const matchesLink = computed(() => {
     <span class="verdict" :class="label.style" data-verdict>
       <svg viewBox="0 0 16 16" aria-hidden="true"><path :d="ICONS[label.style]" /></svg>
       {{ label.text }}<template
-        v-if="outcome.points">&nbsp;{{ outcome.points.earned }}/{{ outcome.points.gradable }}</template>
+        v-if="outcome.points && !outcome.facts?.violations.length"
+      >&nbsp;{{ outcome.points.earned }}/{{ outcome.points.gradable }}</template>
     </span>
     <span class="small muted" title="A hash of all events of the run: equal digests mean equal runs">
       <code data-digest :data-took="player.currentBranch.value?.tookMs">{{ outcome.digest }}</code>

@@ -1,6 +1,6 @@
 import type { ScenarioChange } from '../../runner/report/recording/change.ts';
+import type { OpenedRun, RunRequest, Simulator } from '../../runner/report/session/simulator.ts';
 import type { HistoryReport } from '../../runner/report/terminal/history-report.ts';
-import type { OpenedRun, RunRequest, Simulator } from './simulator.ts';
 
 /** The `Simulator` methods that query a single run. Their first parameter is the run ID. */
 export type RunMethod = Exclude<keyof Simulator, 'open' | 'close' | 'checkHistory'>;

@@ -1,4 +1,4 @@
-import type { Simulator } from './simulator.ts';
+import type { Simulator } from '../../runner/report/session/simulator.ts';
 
 type Method = keyof Simulator;
 

@@ -1,7 +1,7 @@
 import { must } from '../../base/lib/assert.ts';
+import type { OpenedRun, RunRequest, Simulator } from '../../runner/report/session/simulator.ts';
 import type { HistoryReport } from '../../runner/report/terminal/history-report.ts';
 import type { ArgsOf, RunMethod, RunSource } from './run-source.ts';
-import type { OpenedRun, RunRequest, Simulator } from './simulator.ts';
 import { SimulatorThread } from './simulator-thread.ts';
 
 /** Thrown when a run is canceled, by the user or by a request for another run. */

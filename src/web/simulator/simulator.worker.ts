@@ -1,15 +1,20 @@
-// Entry point of the simulator's web worker. It dispatches calls from `SimulatorThread` to a `Session`.
+// Entry point of the simulator's web worker. It dispatches calls from `SimulatorThread` to a `Session`, here or in `orrery play`.
 
+import { attempt } from '../../base/lib/attempt.ts';
 import { HistoryError } from '../../check/history/history-error.ts';
+import { readScenarioFile } from '../../runner/open/parse/scenario-file.ts';
+import { readTestcase } from '../../runner/open/parse/testcase.ts';
+import { parseReply } from '../../runner/report/session/reply-json.ts';
+import { Session } from '../../runner/report/session/session.ts';
+import type { OpenedRun, RunRequest, Simulator } from '../../runner/report/session/simulator.ts';
 import { ScenarioError } from '../../sim/scenario/scenario-error.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
-import { fetchProtocol } from './fetch-protocol.ts';
-import { Session } from './session.ts';
-import type { OpenedRun, RunRequest, Simulator } from './simulator.ts';
 import type { ThreadReply, ThreadRequest } from './simulator-thread.ts';
 
 /** The ID of the call being handled, used to tag progress messages. */
 let currentCallId = 0;
+/** Whether `orrery play` holds the run of this worker. */
+let isServed = false;
 
 const simulator: Simulator = new Session((progress) =>
   postMessage({ id: currentCallId, progress } satisfies ThreadReply),
@@ -25,19 +30,36 @@ const METHOD_BY_OLD_NAME: Readonly<Record<string, keyof Simulator>> = {
 };
 
 addEventListener('message', async ({ data }: MessageEvent<ThreadRequest>) => {
-  const { id, method, words: args } = data;
-  // `open` is synchronous, so a custom protocol that the testcase names must be loaded before.
-  if (method === 'open') await fetchProtocol(args[0] as RunRequest);
+  const { id, words: args } = data;
+  const method = METHOD_BY_OLD_NAME[data.method] ?? data.method;
+  if (method === 'open') isServed = namesProtocol(args[0] as RunRequest);
+  const reply = isServed && method !== 'checkHistory' ? await callServer(method, args) : undefined;
+  if (reply !== undefined) return postMessage({ id, ...reply });
   // Set this only after the `await`, during which other calls may have been handled.
   currentCallId = id;
   try {
-    const result: unknown = Reflect.apply(simulator[METHOD_BY_OLD_NAME[method] ?? method], simulator, args);
+    const result: unknown = Reflect.apply(simulator[method], simulator, args);
     const transfer = method === 'open' ? listLogBuffers(result as OpenedRun) : [];
     postMessage({ id, ok: result } satisfies ThreadReply, { transfer });
   } catch (error) {
     postMessage(createErrorReply(id, error));
   }
 });
+
+function namesProtocol({ file, text, protocol }: RunRequest): boolean {
+  // A syntax error is reported later, when the run starts.
+  return (protocol ?? attempt(() => readTestcase(text, file, readScenarioFile).protocol)) !== undefined;
+}
+
+/** Returns undefined if another server has delivered the page. The run then reports that its code is not loaded. */
+function callServer(method: keyof Simulator, args: readonly unknown[]): Promise<object | undefined> {
+  const headers = { 'content-type': 'application/json' };
+  return fetch('/session', { method: 'POST', headers, body: JSON.stringify([method, args]) })
+    .then(async (response) => (response.ok ? parseReply(await response.text()) : undefined))
+    .catch(() => ({
+      mistake: 'orrery play does not answer; start it again, and open the address that it prints',
+    }));
+}
 
 /** Reports invalid input as a `mistake`, and an internal error as a `bug`. */
 function createErrorReply(id: number, error: unknown): ThreadReply {

@@ -87,7 +87,7 @@ function seekToEvent(eventIndex: number) {
           </button>
         </li>
       </ol>
-      <details v-if="story" class="small">
+      <details v-if="story?.conditions.length" class="small">
         <summary>Settings and faults in force</summary>
         <ul class="muted"><li v-for="line in story.conditions" :key="line">{{ line }}</li></ul>
       </details>

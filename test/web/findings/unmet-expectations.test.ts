@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
+import { Session } from '../../../src/runner/report/session/session.ts';
 import { describeUnmetExpectations } from '../../../src/web/findings/unmet-expectations.ts';
-import { Session } from '../../../src/web/simulator/session.ts';
 import { testcases } from '../../cli/application.ts';
 
 const open = (text: string) =>

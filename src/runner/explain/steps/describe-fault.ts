@@ -68,7 +68,7 @@ function mayAffect(selector: HostSelector, host: number): boolean {
 
 function describeLinkFault(
   event: Extract<TraceEvent, { kind: 'fault-installed' | 'fault-removed' }>,
-  { acts }: Scenario,
+  { acts, protocol }: Scenario,
   wording: Wording,
 ): string | undefined {
   const act = indexActs(acts).byFaultId.get(event.fault);
@@ -77,8 +77,11 @@ function describeLinkFault(
   // The act is an `isolate`.
   const hostText =
     act.hosts.kind === 'numbers' ? wording.names(act.hosts.numbers) : formatSelector(act.hosts);
-  const [chosen] = act.hosts.kind === 'leader' && 'groups' in event ? (event.groups ?? []) : [];
-  const who = chosen === undefined ? hostText : wording.names(chosen);
+  const [chosen] = 'groups' in event ? (event.groups ?? []) : [];
+  let who = hostText;
+  if (chosen && act.hosts.kind === 'leader') who = wording.names(chosen);
+  else if (chosen && act.hosts.kind !== 'numbers' && protocol?.ownNode)
+    who = `${wording.names(chosen)} (${hostText})`;
   const others = act.peersOnly ? 'its peers' : 'all others';
   return act.oneWay ? `links cut one way, from ${who} to ${others}` : `${who} cut off from ${others}`;
 }

@@ -1,4 +1,5 @@
 import { writtenValue } from '../../../base/model/operation.ts';
+import { isMissed } from '../../../check/points-table.ts';
 import { FaultTimeline } from '../../../check/trace/fault-timeline.ts';
 import type { TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { Act } from '../../../sim/scenario/act.ts';
@@ -6,20 +7,26 @@ import type { RareEvent, TraceEvent } from '../../../sim/trace/event.ts';
 import { formatKey, formatValue, nodeName } from '../../../sim/trace/format/name.ts';
 import type { Wording } from '../../../sim/trace/format/wording.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
+import { selectEventsBeforeError } from '../../explain/before-error.ts';
 import { explainOperationFailures, type OperationFailure } from '../../explain/operation-failure.ts';
 import type { Recording } from '../../explain/recording.ts';
+import { formatFault } from '../../explain/steps/format-faults.ts';
+import type { StoryLine } from '../../explain/steps/line.ts';
 import { explainFailure, type Story } from '../../explain/story.ts';
 import { createWording } from '../../run/create-wording.ts';
 import type { JudgedRow } from '../../run/judge.ts';
+import { describeEvent } from '../../run/trace.ts';
 import { listFaultActs } from './change-scenario.ts';
 import type { Finding } from './finding.ts';
 import { type PlayedRun, toRecording } from './played-run.ts';
+import { findClue, type StateStory, tellState } from './state-story.ts';
 
 /**
  * Lists the failures of a run for the player, each as a `Finding` with a one-sentence headline. Unexpected
  * checker violations come first, then expected ones, then failed operations.
  */
 export function findFailures(run: PlayedRun): readonly Finding[] {
+  if (run.error) return [toErrorFinding(run, run.error.message)];
   const wording = createWording(run.scenario);
   const violations = run.judged.rows.flatMap(
     (row, rowIndex) => toViolationFinding(run, row, rowIndex, wording) ?? [],
@@ -29,9 +36,54 @@ export function findFailures(run: PlayedRun): readonly Finding[] {
     rowIndex !== undefined && run.judged.rows[rowIndex]?.met === true;
   return [
     ...violations.filter((violation) => !isExpected(violation)),
+    ...findStateFailures(run),
     ...violations.filter(isExpected),
     ...operationFailures.map((failure) => toOperationFinding(run, failure)),
   ];
+}
+
+const MAX_EVENTS_BEFORE_ERROR = 20;
+
+function toErrorFinding({ scenario, events = [] }: PlayedRun, message: string): Finding {
+  const steps = selectEventsBeforeError(scenario, events, MAX_EVENTS_BEFORE_ERROR).map(
+    (event): StoryLine => ({
+      tick: event.tick,
+      eventIndex: events.lastIndexOf(event),
+      text: formatFault(event, scenario) ?? describeEvent(event),
+      weight: 'plain',
+    }),
+  );
+  const key = events.findLast((event) => event.kind === 'requested')?.operation.key;
+  return toToldFinding(message, '', { key, lines: steps }, steps.at(-1));
+}
+
+/** Describes an own node's first impossible state, or else its first lost points. */
+function findStateFailures(run: PlayedRun): readonly Finding[] {
+  const {
+    scenario,
+    events,
+    playback: { outcome },
+  } = run;
+  const missed = outcome.points?.rows.find(isMissed);
+  const failure =
+    outcome.facts?.violations[0] ??
+    (missed && { kind: `no full points for “${missed.claim}”`, why: missed.seen });
+  if (!scenario.protocol?.ownNode || events === undefined || failure === undefined) return [];
+  const recording = toRecording(run, events);
+  const story = tellState(recording, findClue(recording));
+  const end = { tick: outcome.endTick, eventIndex: events.length - 1 };
+  return [toToldFinding(failure.kind, failure.why, story ?? {}, story?.climax ?? end)];
+}
+
+function toToldFinding(
+  what: string,
+  why: string,
+  { key, lines = [] }: Partial<StateStory>,
+  { tick, eventIndex } = { tick: 0, eventIndex: 0 },
+): Finding {
+  const place = { key, moment: eventIndex + 1, from: tick, to: tick };
+  const noCause = { nodes: [], blame: 'all', acts: [], row: undefined, events: [] } as const;
+  return { what: capitalize(what), why, steps: lines, ...place, ...noCause };
 }
 
 /**

@@ -20,6 +20,9 @@ const AVAILABILITY_ROW: JudgedRow = {
  * @returns undefined if the rerun does not show the violation
  */
 export function explainFinding(run: PlayedRun, finding: Finding): Story | undefined {
+  const { steps: lines, what: why, from, to } = finding;
+  if (lines)
+    return { checker: '', meaning: '', isExpected: false, why, conditions: [], lines, from, to, slice: [] };
   const needsRerun = run.events === undefined;
   const recording = needsRerun ? recordRun(run.scenario) : toRecording(run, run.events);
   if (finding.row === undefined) {

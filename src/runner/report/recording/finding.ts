@@ -1,4 +1,5 @@
 import type { RareEvent } from '../../../sim/trace/event.ts';
+import type { StoryLine } from '../../explain/steps/line.ts';
 
 /**
  * A failure as the player lists it: a one-sentence description, and where in the run it happened. Reports
@@ -24,6 +25,8 @@ export interface Finding {
   readonly acts: readonly number[];
   /** The index of the violated checker in `JudgedRun.rows`. Undefined for a failed operation. */
   readonly row: number | undefined;
+  /** The explanation of a failure that is neither a checker's nor an operation's. */
+  readonly steps?: readonly StoryLine[];
   /** The events that prove the failure. */
   readonly events: readonly RareEvent[];
 }

@@ -104,6 +104,8 @@ export interface Playback {
   readonly runsStore: boolean;
   /** An own node may use any hash, so only it can name the replicas of a key. */
   readonly runsOwnNode?: true;
+  /** The kinds of an own node's messages, each with its code in `log.message`. */
+  readonly messageKinds?: readonly (readonly [name: string, code: number])[];
   /** Whether the keys are checked as registers, which cannot be created, updated or deleted. */
   readonly hasRegisters: boolean;
 }

@@ -1,4 +1,6 @@
+import { catchError } from '../../../base/lib/attempt.ts';
 import { compareText } from '../../../base/lib/order.ts';
+import { tick } from '../../../base/model/time.ts';
 import { listHostNames } from '../../../sim/scenario/host-names.ts';
 import { runsStore } from '../../../sim/scenario/own-node.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
@@ -10,6 +12,7 @@ import { RunGrader } from '../../../store/course/run-grader.ts';
 import { listStabilizations } from '../../../store/facts/stabilizations.ts';
 import { resolveSettings } from '../../../store/node/profiles.ts';
 import { assignSeats } from '../../../store/simulated/assign-seats.ts';
+import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
 import type { Recording } from '../../explain/recording.ts';
 import { chooseHistoryModel } from '../../run/client-history.ts';
 import { FREQUENT_EVENTS } from '../../run/event-kinds.ts';
@@ -18,10 +21,13 @@ import { simulate } from '../../run/simulate.ts';
 import { getPointsVerdict, getScenarioVerdict } from '../../run/verdict.ts';
 import { EventLogWriter } from './event-log-writer.ts';
 import { listOperations } from './list-operations.ts';
+import { recodeMessages } from './message-kinds.ts';
 import type { Playback, RingPlan, RunOutcome, WorldEvent } from './playback.ts';
 
 /** Longer runs do not keep their event objects, to save memory. Explaining their failures takes a rerun. */
 const MAX_KEPT_EVENTS = 1_500_000;
+/** A flood of messages is shown up to this many events. */
+const MAX_FLOOD_EVENTS = 200_000;
 /** Number of events between calls to `onProgress`. */
 const EVENTS_PER_PROGRESS_REPORT = 65_536;
 
@@ -36,6 +42,8 @@ export interface PlayedRun {
   /** All events; undefined if there are too many to keep. */
   readonly events: readonly TraceEvent[] | undefined;
   readonly trace: StoreTrace;
+  /** Set if an error of the user's code has ended the run. A rerun must stop before `stopTick`. */
+  readonly error?: { readonly message: string; readonly stopTick: number; readonly hangs: boolean };
   /** Returns the trace index of an event other than a packet or timer, or -1 if it is not from this run. */
   getEventIndex(event: RareEvent): number;
 }
@@ -56,19 +64,23 @@ export function playScenario(
   const grader = isGraded ? new RunGrader(scenario.grading) : undefined;
   const collector = new RunCollector();
   let eventCount = 0;
-  const { digest, facts } = simulate(scenario, {
-    onRareEvent: (event) => {
-      judge.add(event);
-      grader?.add(event);
-      collector.addRare(event);
-    },
-    onEvent: (event) => {
-      collector.add(event);
-      eventCount += 1;
-      if (eventCount % EVENTS_PER_PROGRESS_REPORT === 0)
-        onProgress(Math.min(1, event.tick / scenario.endTick));
-    },
-  });
+  const run = catchError(CustomProtocolError, () =>
+    simulate(scenario, {
+      onRareEvent: (event) => {
+        judge.add(event);
+        grader?.add(event);
+        collector.addRare(event);
+      },
+      onEvent: (event) => {
+        collector.add(event);
+        eventCount += 1;
+        if (eventCount % EVENTS_PER_PROGRESS_REPORT === 0)
+          onProgress(Math.min(1, event.tick / scenario.endTick));
+      },
+    }),
+  );
+  if (run instanceof Error) return collector.finishWithError(scenario, run);
+  const { digest, facts } = run;
   const result = { scenario, judged: judge.end(facts), points: grader?.end(), digest: `${digest}` };
   return collector.finish(result, wasEdited && scenario.grading ? UNGRADED_FORK : scenario.why);
 }
@@ -117,6 +129,23 @@ class RunCollector {
     if (this.#events.length <= MAX_KEPT_EVENTS) this.#events.push(event);
   }
 
+  /** Throws the error if no node has caused it, or the run is too long to show. */
+  finishWithError(scenario: Scenario, error: CustomProtocolError): PlayedRun {
+    const { origin, kind, isMachineBusy } = error.facts;
+    const events = kind === 'endless-loop' ? this.#events.slice(0, MAX_FLOOD_EVENTS) : this.#events;
+    if (origin === undefined || isMachineBusy || events.length > MAX_KEPT_EVENTS) throw error;
+    const stopTick = events.at(-1)?.tick ?? 0;
+    const shown = { ...scenario, endTick: tick(stopTick + 1) };
+    const run = convertRecording({
+      scenario: shown,
+      events,
+      judged: { rows: [], met: 'no' },
+      points: undefined,
+      digest: '',
+    });
+    return { ...run, scenario, error: { message: error.message, stopTick, hangs: kind === 'endless-loop' } };
+  }
+
   finish({ scenario, judged, points, digest }: Omit<Recording, 'events'>, why = scenario.why): PlayedRun {
     // A classic testcase is judged by its points alone, so it shows no checker rows.
     const isClassic = points !== undefined && scenario.expectations.length === 0;
@@ -138,10 +167,11 @@ class RunCollector {
       hosts: hosts.length,
       rows: isClassic ? [] : judged.rows.map(({ witness, ...row }) => ({ ...row, why: witness?.why ?? '' })),
     };
+    const log = this.#log.finish();
     const playback: Playback = {
       outcome,
       worldEvents: this.#worldEvents,
-      log: this.#log.finish(),
+      log,
       ring: createRingPlan(scenario),
       keys: [...this.#keys].sort(compareText),
       names: listHostNames(scenario),
@@ -156,7 +186,10 @@ class RunCollector {
       ),
       hasRegisters: chooseHistoryModel(scenario) === 'register',
       runsStore: runsStore(scenario),
-      ...(scenario.protocol?.ownNode && { runsOwnNode: true }),
+      ...(scenario.protocol?.ownNode && {
+        runsOwnNode: true,
+        messageKinds: recodeMessages(log, this.#events),
+      }),
     };
     const events = this.#events.length > MAX_KEPT_EVENTS ? undefined : this.#events;
     return { scenario, playback, judged, events, trace: this.#trace, getEventIndex };

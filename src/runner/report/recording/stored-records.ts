@@ -55,8 +55,12 @@ export function canFollowAllKeys({ hosts, endTick }: Scenario, keys: readonly st
   return keys.length * hosts.length * endTick <= MAX_LOOKUPS;
 }
 
-/** Simulates a scenario, and samples after each tick what every host stores for these keys. */
-export function simulateStoredRecords(scenario: Scenario, keys: readonly string[]): StoredRecords {
+/** Simulates a scenario, and samples after each tick what every host stores for these keys. A node that hangs is not asked for replicas. */
+export function simulateStoredRecords(
+  scenario: Scenario,
+  keys: readonly string[],
+  { stopTick = Infinity, hangs = false } = {},
+): StoredRecords {
   const { endTick, hosts } = scenario;
   const sampleInterval = Math.max(1, Math.ceil(endTick / MAX_SAMPLES));
   const ticks: number[] = [];
@@ -66,9 +70,11 @@ export function simulateStoredRecords(scenario: Scenario, keys: readonly string[
     lastByNode: new Map<number, Sample>(),
     holdings: [] as Holding[],
   }));
-  const simulation = openSimulation(scenario, createRecorder());
+  const simulation = openSimulation(scenario, createRecorder(), { stopTick });
   const { world } = simulation;
   const memberChanges = new Map<number, { readonly members: string; readonly tick: number }>();
+  const firstRequestTick =
+    scenario.workload?.startTick ?? scenario.acts.find(({ kind }) => kind === 'request')?.at ?? 0;
   while (!simulation.isOver) {
     const tick = world.now;
     simulation.playTick();
@@ -82,10 +88,13 @@ export function simulateStoredRecords(scenario: Scenario, keys: readonly string[
         memberChanges.set(nodeId, { members, tick });
       const age = tick - (memberChanges.get(nodeId)?.tick ?? 0);
       const isDue = age <= REPLICA_SAMPLING.afterChangeTicks || age % REPLICA_SAMPLING.intervalTicks === 0;
+      // A node may search forever for a third replica, which does no harm in a run that only asks it later.
+      const mayAsk =
+        !hangs && members !== undefined && (tick >= firstRequestTick || (store?.members().length ?? 0) >= 3);
       for (const { key, lastByNode, holdings } of trackedKeys) {
         const last = lastByNode.get(nodeId) ?? {};
         const record = store?.getRecord(key);
-        const replicas = members !== undefined && isDue ? askForReplicas(store, key) : last.replicas;
+        const replicas = mayAsk && isDue ? askForReplicas(store, key) : last.replicas;
         const isSame = record?.value === last.record?.value && record?.version === last.record?.version;
         if (isSame && (replicas === last.replicas || `${replicas}` === `${last.replicas}`)) continue;
         lastByNode.set(nodeId, { record, replicas });

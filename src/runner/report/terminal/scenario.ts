@@ -3,7 +3,7 @@ import { sanitize } from '../../../sim/trace/format/name.ts';
 import type { Wording } from '../../../sim/trace/format/wording.ts';
 import { withoutIdleRows } from '../../run/idle-rows.ts';
 import type { JudgedRow } from '../../run/judge.ts';
-import type { RequestCounts, ScenarioResult } from '../../run/result.ts';
+import type { ScenarioResult } from '../../run/result.ts';
 import { formatCaveats } from '../caveats.ts';
 import { formatCallStatistics } from './calls.ts';
 import { formatCoverage, formatLabeled } from './coverage.ts';
@@ -60,7 +60,7 @@ export function formatScenarioResult(
   const { requestCounts, points, calls, messages } = result;
   const checkerResults = withoutIdleRows(result.rows);
   return [
-    ...(requestCounts.asked === 0 ? [] : [`  ${formatRequestCounts(requestCounts, clients, wording)}`]),
+    ...(requestCounts.asked === 0 ? [] : [`  ${formatRequestCounts(result, clients, wording)}`]),
     ...(checkerResults.length === 0 ? [] : ['', ...formatVerdicts(checkerResults, paint)]),
     ...(calls === undefined ? [] : ['', ...formatCallStatistics(calls, messages.sent, paint)]),
     ...(points === undefined ? [] : ['', ...formatPointsTable(points, paint)]),
@@ -95,7 +95,7 @@ export function formatScore({
 }
 
 function formatRequestCounts(
-  { asked: requestCount, ok, failed, unknown }: RequestCounts,
+  { requestCounts: { asked: requestCount, ok, failed, unknown }, protocol }: ScenarioResult,
   { clientCount, planned }: ScenarioClients,
   wording: Wording,
 ): string {
@@ -105,7 +105,7 @@ function formatRequestCounts(
     planned === undefined || requestCount >= planned.operations
       ? formatCount(requestCount, 'request')
       : `${requestCount} of ${formatCount(planned.operations, 'request')}, up to ${wording.time(planned.lastTick)}`;
-  return `${sender} sent ${countText}: ${ok} ok, ${failed} failed, ${unknown} unknown`;
+  return `${sender} sent ${countText}: ${ok} ok${protocol ? ' or not found' : ''}, ${failed} failed, ${unknown} unknown`;
 }
 
 /** Formats a labeled paragraph, wrapped with a hanging indent. */

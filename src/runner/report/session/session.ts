@@ -1,32 +1,33 @@
-import { must } from '../../base/lib/assert.ts';
-import { nodeId } from '../../base/model/ids.ts';
-import { tick as tickOf } from '../../base/model/time.ts';
-import { EventReader } from '../../check/formats/event-reader.ts';
-import { judgeEvents } from '../../check/judge-events.ts';
-import type { Story } from '../../runner/explain/story.ts';
-import { describeSurvival } from '../../runner/explain/survival.ts';
-import { formatScenario } from '../../runner/open/parse/format-scenario.ts';
-import { findFailures } from '../../runner/report/recording/find-failures.ts';
-import type { Finding, RunFindings } from '../../runner/report/recording/finding.ts';
-import { explainFinding } from '../../runner/report/recording/finding-story.ts';
-import { type PlayedRun, playScenario } from '../../runner/report/recording/played-run.ts';
-import type { Holding, RecordCounts, StoredRecords } from '../../runner/report/recording/stored-records.ts';
+import { must } from '../../../base/lib/assert.ts';
+import { nodeId } from '../../../base/model/ids.ts';
+import { tick as tickOf } from '../../../base/model/time.ts';
+import { EventReader } from '../../../check/formats/event-reader.ts';
+import { judgeEvents } from '../../../check/judge-events.ts';
+import type { CustomProtocol } from '../../../sim/scenario/protocol-program.ts';
+import type { TraceEvent } from '../../../sim/trace/event.ts';
+import type { Story } from '../../explain/story.ts';
+import { describeSurvival } from '../../explain/survival.ts';
+import { formatScenario } from '../../open/parse/format-scenario.ts';
+import { simulateHostState } from '../../run/host-state.ts';
+import { simulate } from '../../run/simulate.ts';
+import { describeEvent } from '../../run/trace.ts';
+import { findFailures } from '../recording/find-failures.ts';
+import type { Finding, RunFindings } from '../recording/finding.ts';
+import { explainFinding } from '../recording/finding-story.ts';
+import { type PlayedRun, playScenario } from '../recording/played-run.ts';
+import type { Holding, RecordCounts, StoredRecords } from '../recording/stored-records.ts';
 import {
   canFollowAllKeys,
   formatVisibleVersion,
   simulateStoredRecords,
-} from '../../runner/report/recording/stored-records.ts';
-import { createHistoryReport, type HistoryReport } from '../../runner/report/terminal/history-report.ts';
-import { simulateHostState } from '../../runner/run/host-state.ts';
-import { simulate } from '../../runner/run/simulate.ts';
-import { describeEvent } from '../../runner/run/trace.ts';
-import type { TraceEvent } from '../../sim/trace/event.ts';
+} from '../recording/stored-records.ts';
+import { createHistoryReport, type HistoryReport } from '../terminal/history-report.ts';
 import { buildScenario } from './build-scenario.ts';
 import { type CopySample, sampleCopies } from './sample-copies.ts';
 import type { HostDetail, OpenedRun, RunRequest, Simulator } from './simulator.ts';
 
 /**
- * The `Simulator` implementation that runs inside the web worker. It simulates runs, keeps them in memory,
+ * The `Simulator` implementation that runs in a web worker or in `orrery play`. It simulates runs, keeps them in memory,
  * and answers the page's queries about them. See `Simulator` for the method docs.
  */
 export class Session implements Simulator {
@@ -43,8 +44,8 @@ export class Session implements Simulator {
     this.#onProgress = onProgress;
   }
 
-  open(request: RunRequest): OpenedRun {
-    const scenario = buildScenario(request);
+  open(request: RunRequest, loaded?: CustomProtocol): OpenedRun {
+    const scenario = buildScenario(request, loaded);
     const startMs = performance.now();
     const isChanged = request.changes.length > 0;
     const playedRun = playScenario(scenario, isChanged, this.#onProgress);
@@ -117,16 +118,23 @@ export class Session implements Simulator {
   #followRecords(playedRun: PlayedRun, requested: readonly string[]): StoredRecords {
     const cached = this.#recordsByRun.get(playedRun);
     if (cached !== undefined && requested.every((key) => cached.holdings.has(key))) return cached;
-    const { scenario, playback } = playedRun;
+    const { scenario, playback, error } = playedRun;
     const extraKeys = cached === undefined && canFollowAllKeys(scenario, playback.keys) ? playback.keys : [];
-    const { counts, holdings } = simulateStoredRecords(scenario, [...new Set([...requested, ...extraKeys])]);
+    const { counts, holdings } = simulateStoredRecords(
+      scenario,
+      [...new Set([...requested, ...extraKeys])],
+      error,
+    );
     const records = { counts, holdings: new Map([...(cached?.holdings ?? []), ...holdings]) };
     this.#recordsByRun.set(playedRun, records);
     return records;
   }
 
   inspectNode(runId: number, node: number, tick: number): HostDetail | undefined {
-    const state = simulateHostState(this.#getRun(runId).scenario, tickOf(tick), nodeId(node));
+    const { scenario, error } = this.#getRun(runId);
+    const lastTick = Math.min(tick, (error?.stopTick ?? Infinity) - 1);
+    if (lastTick < 0) return undefined;
+    const state = simulateHostState(scenario, tickOf(lastTick), nodeId(node));
     if (state === undefined) return undefined;
     const records = state.records.map((record) => ({
       key: record.key,
@@ -142,7 +150,8 @@ export class Session implements Simulator {
 
   getCopySamples(runId: number): readonly CopySample[] {
     const playedRun = this.#getRun(runId);
-    const samples = this.#copiesByRun.get(playedRun) ?? sampleCopies(playedRun.scenario);
+    const samples =
+      this.#copiesByRun.get(playedRun) ?? sampleCopies(playedRun.scenario, playedRun.error?.stopTick);
     this.#copiesByRun.set(playedRun, samples);
     return samples;
   }

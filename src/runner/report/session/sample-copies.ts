@@ -1,8 +1,8 @@
-import { openSimulation } from '../../runner/run/simulation.ts';
-import { createRecorder } from '../../runner/run/trace.ts';
-import { runsStore } from '../../sim/scenario/own-node.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { findObserver } from '../../store/facts/store-observer.ts';
+import { runsStore } from '../../../sim/scenario/own-node.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { findObserver } from '../../../store/facts/store-observer.ts';
+import { openSimulation } from '../../run/simulation.ts';
+import { createRecorder } from '../../run/trace.ts';
 
 export interface CopySample {
   readonly tick: number;
@@ -14,10 +14,10 @@ export interface CopySample {
 const MAX_SAMPLES = 800;
 
 /** Simulates a run of a store, and counts copies as its facts do. The last tick is always sampled. */
-export function sampleCopies(scenario: Scenario): readonly CopySample[] {
+export function sampleCopies(scenario: Scenario, stopTick = Infinity): readonly CopySample[] {
   if (!runsStore(scenario)) return [];
   const intervalTicks = Math.ceil(scenario.endTick / MAX_SAMPLES);
-  const simulation = openSimulation(scenario, createRecorder());
+  const simulation = openSimulation(scenario, createRecorder(), { stopTick });
   const { world } = simulation;
   const samples: CopySample[] = [];
   const observer = findObserver(world);

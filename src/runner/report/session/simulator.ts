@@ -1,10 +1,10 @@
-import type { Story } from '../../runner/explain/story.ts';
-import type { ScenarioChange } from '../../runner/report/recording/change.ts';
-import type { RunFindings } from '../../runner/report/recording/finding.ts';
-import type { Playback } from '../../runner/report/recording/playback.ts';
-import type { Holding, RecordCounts } from '../../runner/report/recording/stored-records.ts';
-import type { HistoryReport } from '../../runner/report/terminal/history-report.ts';
-import type { HostState } from '../../runner/run/host-state.ts';
+import type { Story } from '../../explain/story.ts';
+import type { HostState } from '../../run/host-state.ts';
+import type { ScenarioChange } from '../recording/change.ts';
+import type { RunFindings } from '../recording/finding.ts';
+import type { Playback } from '../recording/playback.ts';
+import type { Holding, RecordCounts } from '../recording/stored-records.ts';
+import type { HistoryReport } from '../terminal/history-report.ts';
 import type { CopySample } from './sample-copies.ts';
 
 /** What to simulate: a testcase, its seed, and changes to it. */

@@ -1,0 +1,65 @@
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { json as readJson } from 'node:stream/consumers';
+import { badInput } from '../../base/os/user-error.ts';
+import { isUserError } from '../../runner/open/internal-error.ts';
+import { prepareTestcase } from '../../runner/open/load.ts';
+import type { OpenedRun } from '../../runner/open/open-run.ts';
+import { formatReply } from '../../runner/report/session/reply-json.ts';
+import { Session } from '../../runner/report/session/session.ts';
+import type { RunRequest, Simulator } from '../../runner/report/session/simulator.ts';
+import type { CustomProtocol } from '../../sim/scenario/protocol-program.ts';
+import { runWithTimeLimit } from '../../systems/sandbox/load/watchdog.ts';
+import { isFromThisPage, reply } from './run-routes.ts';
+
+/** A page that is reloaded does not close its runs. */
+const MAX_OPEN_RUNS = 16;
+/** The player asks a node more than the run did, so it can meet an endless loop that the run has not. */
+const QUERY_LIMIT_MS = 30_000;
+
+/**
+ * `POST /session` answers the player's calls for a custom protocol or an own node. A browser lacks the modules of Node, and
+ * could neither name the line of an exception nor stop an endless loop.
+ */
+export class SessionRoute {
+  readonly #session = new Session();
+  readonly #run: OpenedRun;
+  #protocol: CustomProtocol | undefined;
+  #lastClosedId = 0;
+
+  constructor(run: OpenedRun) {
+    this.#run = run;
+  }
+
+  /** Returns false if the request is not for this route. */
+  handle(request: IncomingMessage, response: ServerResponse): boolean {
+    if (request.method !== 'POST' || request.url !== '/session' || !isFromThisPage(request)) return false;
+    void readJson(request)
+      .then((call) => ({ ok: this.#call(...(call as [keyof Simulator, unknown[]])) }))
+      .catch((error: Error) => (isUserError(error) ? { mistake: error.message } : { bug: error.stack }))
+      .then((result) => reply(response, 200, 'application/json', formatReply(result)));
+    return true;
+  }
+
+  #call(method: keyof Simulator, args: readonly unknown[]): unknown {
+    if (method === 'open') return this.#open(args[0] as RunRequest);
+    if (method !== 'close' && Number(args[0]) <= this.#lastClosedId)
+      throw badInput('this run is no longer open; reload the page');
+    let result: unknown;
+    const query = (): void => {
+      result = Reflect.apply(this.#session[method], this.#session, args);
+    };
+    if (runWithTimeLimit(query, QUERY_LIMIT_MS)) return result;
+    throw badInput('the node does not answer; look for an endless loop in replicas, records or state');
+  }
+
+  #open(request: RunRequest): ReturnType<Simulator['open']> {
+    const { program: _, ...source } = this.#run.testcase.source;
+    // A reload picks up an edit, but a fork keeps the code of the run that it is compared with.
+    if (request.changes.length === 0)
+      this.#protocol = prepareTestcase(source).build(this.#run.scenario.seed).protocol;
+    const opened = this.#session.open(request, this.#protocol);
+    this.#lastClosedId = opened.run - MAX_OPEN_RUNS;
+    this.#session.close(this.#lastClosedId);
+    return opened;
+  }
+}

@@ -1,0 +1,49 @@
+/** Groups the messages of an own node by their field `kind` or `type`. */
+
+import { getOrAdd } from '../../../check/collections.ts';
+import type { TraceEvent } from '../../../sim/trace/event.ts';
+import type { EventLog } from './event-log.ts';
+
+/** The codes of these kinds lie above those of `getKindCode`. Any further kinds keep the code of `guest`. */
+export const OWN_CODES = { first: 222, firstPeriodic: 238, count: 16 };
+const WINDOW_TICKS = 25;
+
+export function readMessageKind(event: TraceEvent): string | undefined {
+  if (!('message' in event) || event.message.kind !== 'guest') return undefined;
+  const message = JSON.parse(event.message.text) as { kind?: unknown; type?: unknown } | null;
+  const name = message?.kind ?? message?.type;
+  return typeof name === 'string' || typeof name === 'number' ? `${name}` : undefined;
+}
+
+/** Returns for each kind whether it is periodic: sent in most of the windows in which no client makes a request. */
+export function findMessageKinds(events: readonly TraceEvent[]): ReadonlyMap<string, boolean> {
+  const getWindow = ({ tick }: TraceEvent): number => Math.floor(tick / WINDOW_TICKS);
+  const quiet = new Set(events.map(getWindow));
+  const windowsByKind = new Map<string, Set<number>>();
+  for (const event of events) {
+    if (event.kind === 'requested') quiet.delete(getWindow(event));
+    const name = event.kind === 'sent' ? readMessageKind(event) : undefined;
+    if (name !== undefined) getOrAdd(windowsByKind, name, () => new Set()).add(getWindow(event));
+  }
+  const isPeriodic = (windows: ReadonlySet<number>): boolean =>
+    [...quiet].filter((window) => windows.has(window)).length > Math.max(1, quiet.size / 2);
+  return new Map([...windowsByKind].map(([name, windows]) => [name, isPeriodic(windows)]));
+}
+
+/** Gives each kind a code of its own in `log.message`, and returns those. */
+export function recodeMessages(
+  log: EventLog,
+  events: readonly TraceEvent[],
+): readonly [name: string, code: number][] {
+  const next = { ...OWN_CODES };
+  const kinds = [...findMessageKinds(events)].slice(0, OWN_CODES.count);
+  const codes = new Map(
+    kinds.map(([name, isPeriodic]) => [name, next[isPeriodic ? 'firstPeriodic' : 'first']++]),
+  );
+  for (const [row, event] of events.entries()) {
+    const name = readMessageKind(event);
+    const code = name === undefined ? undefined : codes.get(name);
+    if (code !== undefined) log.message[row] = code;
+  }
+  return [...codes];
+}

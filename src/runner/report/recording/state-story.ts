@@ -1,0 +1,167 @@
+/** Explains an impossible state or lost points by what happened to one key or one member. */
+
+import { nodeId } from '../../../base/model/ids.ts';
+import { findMax, groupBy } from '../../../check/collections.ts';
+import type { StateClue } from '../../../sim/scenario/own-node.ts';
+import type { TraceEvent } from '../../../sim/trace/event.ts';
+import { formatKey, formatValue, nodeName } from '../../../sim/trace/format/name.ts';
+import { NODE_WORDING } from '../../../sim/trace/format/wording.ts';
+import { formatServed } from '../../explain/format-own-node.ts';
+import type { Recording } from '../../explain/recording.ts';
+import { formatFault } from '../../explain/steps/format-faults.ts';
+import {
+  composeLines,
+  draftLine,
+  draftMergeableLine,
+  type LineDraft,
+  type StoryLine,
+} from '../../explain/steps/line.ts';
+import { describeEvent } from '../../run/trace.ts';
+import { readMessageKind } from './message-kinds.ts';
+import { type Holding, simulateStoredRecords } from './stored-records.ts';
+
+const MAX_STEPS = 40;
+
+export interface StateStory {
+  readonly title: string;
+  readonly key: string | undefined;
+  readonly lines: readonly StoryLine[];
+  /** The step that shows the failure best. */
+  readonly climax: StoryLine;
+}
+
+/** For a key, this simulates the run again. */
+export function tellState(
+  recording: Recording,
+  { key, member, tick = Infinity }: StateClue,
+): StateStory | undefined {
+  const { events, scenario } = recording;
+  const drafts =
+    key === undefined
+      ? draftMemberLines(events, member)
+      : [...draftRequestLines(events, key), ...draftCopyLines(recording, key)];
+  const [first] = drafts;
+  if (first === undefined) return undefined;
+  const faults = events.flatMap((event, eventIndex) => {
+    const text =
+      event.kind === 'host-started' && event.tick <= first.tick ? undefined : formatFault(event, scenario);
+    return text === undefined ? [] : [draftLine({ tick: event.tick, eventIndex }, text, 'slight')];
+  });
+  const steps = composeLines([...drafts, ...faults], NODE_WORDING);
+  // Copies and members can flap until the end. The cause then lies near the last request or crash.
+  const past = steps.filter((step) => step.tick <= tick);
+  const cause = past.findLastIndex(
+    ({ eventIndex }) => events[eventIndex]?.kind === (key === undefined ? 'host-crashed' : 'requested'),
+  );
+  const start = Math.max(0, Math.min(steps.length - MAX_STEPS, cause - MAX_STEPS / 2));
+  const lines = steps.slice(start, start + MAX_STEPS);
+  const climax = lines.findLast(
+    (line) =>
+      line.tick <= tick && (line.weight !== 'slight' || events[line.eventIndex]?.kind === 'host-crashed'),
+  );
+  const subject = key === undefined ? `the member n${member}` : formatKey(key);
+  const part =
+    lines.length < steps.length
+      ? `, in steps ${start + 1} to ${start + lines.length} of ${steps.length}`
+      : '';
+  return climax && { title: `what happened to ${subject}${part}`, key, lines, climax };
+}
+
+/**
+ * Returns the key or member of an impossible state. Lost points name neither, so this guesses: an unanswered request, the
+ * key with the most requests, or else a removed or crashed member.
+ */
+export function findClue({ judged, events, scenario }: Recording): StateClue {
+  const violations: readonly StateClue[] = judged.facts?.violations ?? [];
+  if (violations.length > 0 || !scenario.protocol?.ownNode)
+    return violations.find(({ key, member }) => (key ?? member) !== undefined) ?? {};
+  const requests = events.filter((event) => event.kind === 'requested');
+  const [open] = listUnanswered(events);
+  if (open) return { key: open.operation.key, tick: open.tick };
+  const [key] =
+    findMax([...groupBy(requests, ({ operation }) => operation.key)], (a, b) => a[1].length - b[1].length) ??
+    [];
+  if (key !== undefined) return { key };
+  const crashed = events.flatMap((event) => (event.kind === 'host-crashed' ? [event.node] : []));
+  const removed = events.flatMap((event) =>
+    event.kind === 'noted' && event.note.kind === 'member-removed' ? [event.note.member] : [],
+  );
+  const member = removed.find((node) => !crashed.includes(node)) ?? crashed[0];
+  return member === undefined ? {} : { member };
+}
+
+function listUnanswered(
+  events: readonly TraceEvent[],
+): readonly Extract<TraceEvent, { kind: 'requested' }>[] {
+  const answered = new Set(events.flatMap((event) => (event.kind === 'replied' ? [event.request] : [])));
+  return events.filter((event) => event.kind === 'requested').filter(({ request }) => !answered.has(request));
+}
+
+function draftMemberLines(events: readonly TraceEvent[], member: number | undefined): readonly LineDraft[] {
+  return events.flatMap((event, eventIndex) => {
+    if (event.kind !== 'noted' || !('member' in event.note) || event.note.member !== member) return [];
+    const call = `node.${event.note.kind === 'member-joined' ? 'joined' : 'removed'}(${member})`;
+    return draftMergeableLine(
+      { ...event, eventIndex },
+      call + event.tick,
+      (nodes, isPlural) => `${nodes} ${isPlural ? 'call' : 'calls'} ${call}`,
+    );
+  });
+}
+
+function draftRequestLines(events: readonly TraceEvent[], key: string): readonly LineDraft[] {
+  const requests = new Set<number>();
+  const unanswered = new Set<TraceEvent>(listUnanswered(events));
+  return events.flatMap((event, eventIndex) => {
+    const place = { tick: event.tick, eventIndex };
+    if (event.kind === 'requested' && event.operation.key === key) requests.add(event.request);
+    if ('request' in event && requests.has(event.request))
+      return draftLine(
+        place,
+        describeEvent(event) + (unanswered.has(event) ? ', and never gets a reply' : ''),
+      );
+    if (event.kind !== 'noted' || event.note.kind !== 'operation-judged' || !requests.has(event.note.request))
+      return [];
+    const text = `${formatServed({ note: event.note })} operation ${event.note.request}`;
+    return draftMergeableLine(
+      { ...event, eventIndex },
+      text + event.tick,
+      (nodes, isPlural) => `${isPlural ? 'each of ' : ''}${nodes} ${text}`,
+    );
+  });
+}
+
+/** Copies are sampled at the end of a tick, so a line names all messages of that tick which mention the key. */
+function draftCopyLines({ scenario, events }: Recording, key: string): readonly LineDraft[] {
+  const holdings = simulateStoredRecords(scenario, [key]).holdings.get(key) ?? [];
+  const indexesByTick = groupBy([...events.keys()], (index) => Number(events[index]?.tick));
+  return [...groupBy(holdings, ({ node }) => node)].flatMap(([node, changes]) =>
+    changes.flatMap((change, index) => {
+      if (formatCopy(change) === formatCopy(changes[index - 1])) return [];
+      const indexes = indexesByTick.get(change.tick) ?? [];
+      const messages = indexes
+        .map((at) => events[at])
+        .flatMap((event) =>
+          event?.kind === 'received' &&
+          event.node === node &&
+          event.message.kind === 'guest' &&
+          event.message.text.includes(JSON.stringify(key))
+            ? [`${readMessageKind(event) ?? 'a message'} from ${nodeName(event.from)}`]
+            : [],
+        );
+      const text =
+        formatCopy(change) + (messages.length > 0 ? ` (received: ${[...new Set(messages)].join(', ')})` : '');
+      const place = { tick: change.tick, eventIndex: indexes.at(-1) ?? 0, node: nodeId(node) };
+      return draftMergeableLine(
+        place,
+        text + change.tick,
+        (nodes, isPlural) => `${nodes} now ${isPlural ? 'hold' : 'holds'} ${text}`,
+      );
+    }),
+  );
+}
+
+function formatCopy(holding: Holding | undefined): string {
+  if (holding === undefined || holding.version === '') return 'no copy';
+  return holding.value === null ? 'a tombstone' : formatValue(holding.value);
+}
