@@ -86,7 +86,7 @@ const MISPLACING = `export default (node) => {
   for (const id of node.nodes) node.joined(id);
   return {
     records: () => entries,
-    replicas: (key) => node.nodes.filter((id) => id !== (key.length === 1 ? 4 : 1)),
+    replicas: (key) => node.nodes.filter((id) => id !== key.charCodeAt(0) % 4 + 1),
     received(_, { request, key, value }) { entries.set(key, value); node.served(request, true); },
     elapsed: (request) => node.reply(+request, { kind: 'ok', value: 'v' }),
     requested(request, operation) {

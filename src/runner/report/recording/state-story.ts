@@ -133,7 +133,7 @@ function draftRequestLines(events: readonly TraceEvent[], key: string): readonly
 
 /** Copies are sampled at the end of a tick, so a line names all messages of that tick which mention the key. */
 function draftCopyLines({ scenario, events }: Recording, key: string): readonly LineDraft[] {
-  const holdings = simulateStoredRecords(scenario, [key]).holdings.get(key) ?? [];
+  const holdings = simulateStoredRecords(scenario, [key], { asksReplicas: false }).holdings.get(key) ?? [];
   const indexesByTick = groupBy([...events.keys()], (index) => Number(events[index]?.tick));
   return [...groupBy(holdings, ({ node }) => node)].flatMap(([node, changes]) =>
     changes.flatMap((change, index) => {

@@ -55,11 +55,11 @@ export function canFollowAllKeys({ hosts, endTick }: Scenario, keys: readonly st
   return keys.length * hosts.length * endTick <= MAX_LOOKUPS;
 }
 
-/** Simulates a scenario, and samples after each tick what every host stores for these keys. A node that hangs is not asked for replicas. */
+/** Simulates a scenario, and samples after each tick what every host stores for these keys. */
 export function simulateStoredRecords(
   scenario: Scenario,
   keys: readonly string[],
-  { stopTick = Infinity, hangs = false } = {},
+  { stopTick = Infinity, asksReplicas = true } = {},
 ): StoredRecords {
   const { endTick, hosts } = scenario;
   const sampleInterval = Math.max(1, Math.ceil(endTick / MAX_SAMPLES));
@@ -90,7 +90,9 @@ export function simulateStoredRecords(
       const isDue = age <= REPLICA_SAMPLING.afterChangeTicks || age % REPLICA_SAMPLING.intervalTicks === 0;
       // A node may search forever for a third replica, which does no harm in a run that only asks it later.
       const mayAsk =
-        !hangs && members !== undefined && (tick >= firstRequestTick || (store?.members().length ?? 0) >= 3);
+        asksReplicas &&
+        members !== undefined &&
+        (tick >= firstRequestTick || (store?.members().length ?? 0) >= 3);
       for (const { key, lastByNode, holdings } of trackedKeys) {
         const last = lastByNode.get(nodeId) ?? {};
         const record = store?.getRecord(key);

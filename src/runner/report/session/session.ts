@@ -120,11 +120,10 @@ export class Session implements Simulator {
     if (cached !== undefined && requested.every((key) => cached.holdings.has(key))) return cached;
     const { scenario, playback, error } = playedRun;
     const extraKeys = cached === undefined && canFollowAllKeys(scenario, playback.keys) ? playback.keys : [];
-    const { counts, holdings } = simulateStoredRecords(
-      scenario,
-      [...new Set([...requested, ...extraKeys])],
-      error,
-    );
+    const { counts, holdings } = simulateStoredRecords(scenario, [...new Set([...requested, ...extraKeys])], {
+      ...error,
+      asksReplicas: !error?.hangs,
+    });
     const records = { counts, holdings: new Map([...(cached?.holdings ?? []), ...holdings]) };
     this.#recordsByRun.set(playedRun, records);
     return records;
