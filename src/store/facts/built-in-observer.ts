@@ -113,6 +113,7 @@ export class BuiltInObserver extends StoreObserver<StoreNode, StoredRecord> {
       this.#versions.addAcknowledgement(note.key, { version: note.version, value: note.value });
     else if (note.kind === 'tombstone-purged') this.#versions.addPurge(note.key, note.version);
     else if (note.kind === 'record-evicted') this.#versions.addEviction(note.key);
+    else if (note.kind === 'records-sent') this.movedCopyCount += note.records;
     else if (note.kind === 'epoch-adopted') this.#lastEpochTick = tick;
     const store = this.#writeAudit && this.getStore(node);
     if (store !== undefined) this.#writeAudit?.addNote(note, store, tick);

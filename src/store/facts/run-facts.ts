@@ -39,6 +39,8 @@ export interface RunFigures extends KeyFigures {
   readonly joinTicks?: number | null;
   /** The running nodes that have never added it. */
   readonly unawareNodes?: number;
+  /** The copies that stabilization has given to nodes, if a node has started or crashed since the first request. */
+  readonly copiesMoved?: number | null;
 
   // Only an experiment measures the rest.
 

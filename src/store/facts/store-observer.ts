@@ -31,10 +31,12 @@ export abstract class StoreObserver<Node extends HostedNode, Record extends Visi
   protected readonly members: MemberWatch;
   protected readonly keys: KeyWatch;
   protected requestCount = 0;
+  protected movedCopyCount = 0;
   readonly #settings: RunFacts['settings'];
   readonly #faultEvents: RareEvent[] = [];
   #successCount = 0;
   #lastRequestTick = 0;
+  #mayMoveCopies = false;
 
   /** @param removalTicks the time within which a detector should notice a crash */
   constructor(run: ObservedRun<Node>, settings: RunFacts['settings'], removalTicks: number) {
@@ -94,6 +96,7 @@ export abstract class StoreObserver<Node extends HostedNode, Record extends Visi
         messagesPerNodeTick: divide(recorder.sentCount, this.members.countNodeTicks(world.now)),
         largestRingShare: ringShare === undefined ? null : divide(ringShare, 1),
         largestKeyShare: divide(Math.max(0, ...copyCounts), copies.length),
+        copiesMoved: this.#mayMoveCopies ? this.movedCopyCount : null,
       },
       settings: this.#settings,
       isSplit: groups > clusters.size,
@@ -107,6 +110,8 @@ export abstract class StoreObserver<Node extends HostedNode, Record extends Visi
 
   protected add(event: RareEvent): void {
     if (event.kind !== 'noted' && readFaultChange(event) !== undefined) this.#faultEvents.push(event);
+    if (event.kind === 'host-started' || event.kind === 'host-crashed')
+      this.#mayMoveCopies = this.requestCount > 0;
     switch (event.kind) {
       case 'noted': {
         const { note, node, tick } = event;

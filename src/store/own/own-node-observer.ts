@@ -97,6 +97,7 @@ export class OwnNodeObserver extends StoreObserver<OwnNode, VisibleRecord> imple
     const keys = new Set(node.allKeys());
     const gained = [...keys].filter((key) => !known.has(key));
     for (const key of gained) addCopy(key);
+    this.movedCopyCount += gained.length;
     if (from !== undefined && gained.length > 0)
       this.#record(from, { kind: 'records-sent', target: node.id, records: gained.length });
     for (const key of known)
@@ -191,7 +192,11 @@ export class OwnNodeObserver extends StoreObserver<OwnNode, VisibleRecord> imple
       node.hasHandler('replicas') &&
         node.getReplicas(request.operation.key).length === 0 &&
         'replicas(key) names no node',
-      !this.#hasServed && this.run.scenario.grading !== undefined && 'no replica has called node.served',
+      // A lone node may refuse all writes.
+      !this.#hasServed &&
+        this.run.scenario.hosts.length > 1 &&
+        this.run.scenario.grading !== undefined &&
+        'no replica has called node.served',
     ].filter(Boolean);
     return lacks.length === 0
       ? undefined

@@ -16,6 +16,7 @@ const MAIN_FACTS: readonly MainFact[] = [
   { name: 'falseRemovals', title: ['false', 'removals'] },
   { name: 'detectionTicks', title: ['ticks to', 'notice'] },
   { name: 'repairTicks', title: ['ticks to', 'repair'] },
+  { name: 'copiesMoved', title: ['copies', 'moved'] },
   { name: 'joinTicks', title: ['ticks until all', 'know of a join'] },
   { name: 'successShare', title: ['% of', 'requests ok'], scale: 100 },
   { name: 'staleReadShare', title: ['% of', 'reads stale'], scale: 100 },

@@ -61,6 +61,7 @@ const WORST: Readonly<Record<FactName, 'lowest' | 'highest'>> = {
   writeTicksP50: 'highest',
   writeTicksP99: 'highest',
   bytesPerNodeTick: 'highest',
+  copiesMoved: 'highest',
 };
 export const FACT_NAMES = Object.keys(WORST) as readonly FactName[];
 
