@@ -4,10 +4,11 @@ why: >-
   Three nodes hold all keys when seven more join. A node that is no longer a replica must hand its copy over and then
   drop it, since it will not get later updates.
 profile: classic
-cluster: { nodes: 10, starts: [0, 0, 0, 100, 100, 100, 100, 100, 100, 100] }
+cluster: { nodes: 10, starts: [0, 0, 30, 100, 100, 100, 100, 100, 100, 100] }
 settings: { knockEveryRounds: 4, antiEntropyIntervalTicks: 10 }
 faults:
-  - { at: 50, operation: { create: apple, value: v0 } }
+  # Only two nodes are running, which is a quorum.
+  - { at: 20, operation: { create: apple, value: v0, by: n1 } }
   - { at: 50, operation: { create: Berlin, value: v1 } }
   - { at: 50, operation: { create: cello, value: v2 } }
   - { at: 50, operation: { create: D7, value: v3 } }

@@ -2,10 +2,10 @@ title: The replicas agree after concurrent writes
 source: docs/guide/own-node.md
 why: >-
   Three updates of a key begin in the same tick, while messages are duplicated and reordered. Any of them may win, but
-  it must win on all replicas. A vote that arrives twice must count once.
+  it must win on all replicas. A vote that arrives twice must count once, and a lost vote is no refusal.
 profile: classic
 cluster: { nodes: 10 }
-settings: { antiEntropyIntervalTicks: 10 }
+settings: { antiEntropyIntervalTicks: 10, knockEveryRounds: 4 }
 faults:
   - { at: 50, duplicate: 100%, until: 240 }
   - { at: 60, operation: { create: apple, value: old } }
@@ -37,6 +37,19 @@ faults:
   - { at: 150, operation: { update: 42nd, value: red } }
   - { at: 150, operation: { update: 42nd, value: green } }
   - { at: 150, operation: { update: 42nd, value: blue } }
+  # These writes share their coordinator too.
+  - { at: 160, operation: { create: grape, value: old } }
+  - { at: 160, operation: { create: Hanoi, value: old } }
+  - { at: 160, operation: { create: iris, value: old } }
+  - { at: 160, operation: { create: J9, value: old } }
+  - { at: 185, operation: { update: grape, value: red, by: n2 } }
+  - { at: 185, operation: { update: grape, value: green, by: n2 } }
+  - { at: 185, operation: { update: Hanoi, value: red, by: n2 } }
+  - { at: 185, operation: { update: Hanoi, value: green, by: n2 } }
+  - { at: 185, operation: { update: iris, value: red, by: n2 } }
+  - { at: 185, operation: { update: iris, value: green, by: n2 } }
+  - { at: 185, operation: { update: J9, value: red, by: n2 } }
+  - { at: 185, operation: { update: J9, value: green, by: n2 } }
   # Only one replica can be reached, and its vote arrives twice.
   - { at: 220, partition: { isolate: { replicas-of: fig, ranks: [secondary, tertiary] } }, until: 225 }
   - { at: 220, operation: { update: fig, value: red } }
@@ -56,6 +69,11 @@ faults:
   - { at: 256, operation: { update: D7, value: last } }
   - { at: 256, operation: { update: eagle, value: last } }
   - { at: 256, operation: { update: 42nd, value: last } }
+  # The replicas store these keys, but no vote reaches the coordinator.
+  - { at: 360, oneWay: { from: [n2, n3, n4, n5, n6, n7, n8, n9, n10], to: n1 }, until: 395 }
+  - { at: 360, operation: { create: kiwi, value: new, by: n1 } }
+  - { at: 360, operation: { create: Lima, value: new, by: n1 } }
+  - { at: 360, operation: { create: moon, value: new, by: n1 } }
 end: 700
 checkState: true
 expect: { all-answered: holds }

@@ -164,7 +164,11 @@ export const CHECKER_FUNCTIONS: Readonly<Record<CheckerName, (run: CheckerInput)
     checkIdempotency(trace, { memoryTicks: resolveSettings(scenario).hintLifeTicks || Infinity }),
   'bounded-stall': ({ trace, scenario }) =>
     checkBoundedStall(trace, { maxTicks: MAX_STALL_TICKS }, createWording(scenario)),
-  staleness: ({ trace, wanted }) => checkStaleness(trace, { maxAgeTicks: parseTickLimit(wanted) }),
+  staleness: ({ trace, wanted, scenario }) =>
+    checkStaleness(trace, {
+      maxAgeTicks: parseTickLimit(wanted),
+      countsRefusals: scenario.protocol?.ownNode !== undefined,
+    }),
   convergence: byFinalReads(checkFinalAgreement, checkConvergence),
   recovery: byFinalReads(checkRecovery),
   set: ({ trace, scenario }) => judgeWorkload('set', collectCalls(trace, scenario)),

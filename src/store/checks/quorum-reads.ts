@@ -16,7 +16,7 @@ export function checkQuorumReads(trace: StoreTrace, { quorum }: { readonly quoru
     const replicas = decided[0]?.note.replicas ?? [];
     return replicas.filter((node) => timeline.findFault(node, writeTick, tick, ['down'])).length >= quorum;
   };
-  const { reads, stale } = measureStaleness(trace, mayBeLost);
+  const { reads, stale } = measureStaleness(trace, { mayBeLost });
   const seen = formatCount(reads, 'read');
   if (stale[0] !== undefined) return { verdict: broken(createStaleWitness(stale[0])), seen };
   return { verdict: reads === 0 ? vacuous('no read was answered') : holds, seen };

@@ -13,6 +13,8 @@ import { compareVersions } from './writes.ts';
 export interface StalenessOptions {
   /** How many ticks out of date a value may be when its read is requested. 0 forbids all stale reads. */
   readonly maxAgeTicks: number;
+  /** Whether a write that is refused as not-found counts as a read. It has no version, so this is for an own node. */
+  readonly countsRefusals?: boolean;
 }
 
 /** An acknowledged write. Unlike `AcknowledgedWrite`, this includes sloppy-quorum writes. */
@@ -41,8 +43,11 @@ interface StaleRead {
  *
  * It uses the versions that coordinators record with their decisions. An own node has none, and is judged by values.
  */
-export function checkStaleness(trace: StoreTrace, { maxAgeTicks }: StalenessOptions): Judgement {
-  const { reads: readCount, stale: staleReads } = measureStaleness(trace);
+export function checkStaleness(
+  trace: StoreTrace,
+  { maxAgeTicks, countsRefusals = false }: StalenessOptions,
+): Judgement {
+  const { reads: readCount, stale: staleReads } = measureStaleness(trace, { countsRefusals });
   if (readCount === 0) return { verdict: undecided('no read was answered'), seen: '' };
   const stalestRead = findMax(staleReads, (a, b) => a.ageTicks - b.ageTicks);
   const oldestText =
@@ -59,7 +64,7 @@ type MayBeLost = (write: StoreRequest, tick: number) => boolean;
 /** Returns the number of answered reads, and the stale reads among them. */
 export function measureStaleness(
   trace: StoreTrace,
-  mayBeLost: MayBeLost = () => false,
+  { mayBeLost = () => false, countsRefusals }: { mayBeLost?: MayBeLost; countsRefusals?: boolean } = {},
 ): {
   readonly reads: number;
   readonly stale: readonly StaleRead[];
@@ -69,9 +74,10 @@ export function measureStaleness(
   let reads = 0;
   const stale: StaleRead[] = [];
   for (const read of trace.requests.values()) {
-    if (read.requested[0]?.event.operation.kind !== 'read') continue;
     const outcome = read.replied[0]?.event.outcome;
     if (outcome === undefined || getReadValue(outcome) === undefined) continue;
+    const isRead = read.requested[0]?.event.operation.kind === 'read';
+    if (!isRead && !(countsRefusals && outcome.kind === 'failed')) continue;
     reads += 1;
     const staleRead = staleByValue ? staleByValue.get(read) : measureRead(read, writes, trace, mayBeLost);
     if (staleRead !== undefined) stale.push(staleRead);
@@ -90,7 +96,7 @@ function findStaleValues(
     history.add(event);
     const read = must(requests.get(event.request), 'a request');
     const [began] = read.requested;
-    if (event.kind !== 'replied' || began?.event.operation.kind !== 'read') continue;
+    if (event.kind !== 'replied' || began === undefined) continue;
     const value = getReadValue(event.outcome);
     if (value === undefined) continue;
     for (const { request: id, endTick } of history.listNewerWrites(began.event.operation.key, value)) {
@@ -169,11 +175,12 @@ function mayBeMissing({ purgedTombstones }: StoreTrace, write: CompletedWrite, r
 }
 
 export function createStaleWitness({ read, write, ageTicks }: StaleRead): TraceWitness {
-  const readNote = read.decided.at(-1)?.note;
+  const { verb = 'read', key, value } = read.decided.at(-1)?.note ?? {};
+  const answer = verb === 'read' ? `'${value}'` : 'not-found';
   const isDelete = write.request.requested[0]?.event.operation.kind === 'delete';
   return {
     kind: 'a stale read',
-    why: `operation ${read.id} (read of ${readNote?.key}) answered '${readNote?.value}', which was outdated for ${formatCount(ageTicks, 'tick')} by operation ${write.request.id}${isDelete ? ', a delete' : ''}`,
+    why: `operation ${read.id} (${verb} of ${key}) answered ${answer}, which was outdated for ${formatCount(ageTicks, 'tick')} by operation ${write.request.id}${isDelete ? ', a delete' : ''}`,
     events: [...write.request.replied, ...read.requested, ...read.decided, ...read.replied].map(
       ({ event }) => event,
     ),

@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import { locateTestcase } from '../../../src/runner/open/examples.ts';
@@ -8,6 +8,12 @@ import type { Variation } from '../../../src/runner/run/variation.ts';
 import { temporaryFolder, testcases } from '../../cli/application.ts';
 
 export const REFERENCE = join(testcases, 'reference-node/reference-node.ts');
+
+export const STORE = ['create.conf', 'delete.conf', 'read.conf', 'update.conf'];
+export const CLASSIC = [...STORE, 'singlefailure.conf', 'multifailure.conf', 'msgdropsinglefailure.conf'];
+export const HARDER = readdirSync(join(testcases, 'own-node'))
+  .filter((name) => name.endsWith('.yaml'))
+  .sort();
 
 export type Edit = readonly [before: string, after: string];
 
@@ -25,7 +31,15 @@ export const OTHER_HASH: readonly Edit[] = [
     function compare(`,
   ],
 ];
-export const KEEPS_SURPLUS: Edit = ['if (!this.isReplica(key)) this.replica.entries.delete(key);', ''];
+export const KEEPS_SURPLUS: Edit = ['this.replica.entries.delete(key);', ';'];
+export const IGNORES_UPDATES: Edit = [
+  "success && kind !== 'read'",
+  "success && kind !== 'read' && kind !== 'update'",
+];
+export const PRINTS_RECORDS: Edit = [
+  'this.node.served(',
+  "console.log('server: delete success at time ' + this.node.now() + ', transID=1, key=k'); this.node.served(",
+];
 
 export function editReference(edits: readonly Edit[]): string {
   return edits.reduce(

@@ -1,17 +1,23 @@
-import { readdirSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
 import { formatFactWarnings } from '../../../src/runner/run/format-facts.ts';
-import { temporaryFolder, testcases } from '../../cli/application.ts';
+import { temporaryFolder } from '../../cli/application.ts';
 import { IS_SOAK } from '../../soak.ts';
-import { type Edit, KEEPS_SURPLUS, OTHER_HASH, open, REFERENCE, writeNode } from './edited-node.ts';
+import {
+  CLASSIC,
+  type Edit,
+  HARDER,
+  IGNORES_UPDATES,
+  KEEPS_SURPLUS,
+  OTHER_HASH,
+  open,
+  REFERENCE,
+  STORE,
+  writeNode,
+} from './edited-node.ts';
 
-const STORE = ['create.conf', 'delete.conf', 'read.conf', 'update.conf'];
-const CLASSIC = [...STORE, 'singlefailure.conf', 'multifailure.conf', 'msgdropsinglefailure.conf'];
-const HARDER = readdirSync(join(testcases, 'own-node'))
-  .filter((name) => name.endsWith('.yaml'))
-  .sort();
-const [JOIN = '', NEWEST = '', STALE = '', MOVE = '', DELETED = '', CONCURRENT = ''] = HARDER;
+const [JOIN = '', NEWEST = '', STALE = '', MOVE = '', DELETED = '', CONCURRENT = '', RANDOM = ''] = HARDER;
 const listSeeds = (count: number) => Array.from({ length: IS_SOAK ? count : 1 }, (_, index) => index + 1);
 
 for (const [title, names, flags, count] of [
@@ -22,7 +28,7 @@ for (const [title, names, flags, count] of [
   for (const name of names)
     test(`${title} passes ${name}`, (t) => {
       const run = open(name, flags);
-      for (const seed of listSeeds(count)) {
+      for (const seed of listSeeds(name === RANDOM ? 1000 : count)) {
         const { verdict, failures, facts, skipped } = run(seed);
         t.deepEqual(
           [verdict, failures, facts?.unchecked, skipped],
@@ -83,12 +89,16 @@ const COMMON_BUGS: readonly (readonly [string, string, string, ...Edit[]])[] = [
   ],
 ];
 for (const [bug, name, kind, ...edits] of COMMON_BUGS)
-  test(`${bug} fails with one sentence, with either hash`, (t) => {
+  test(`${bug} fails only for that reason, with either hash`, (t) => {
     for (const hash of [[], OTHER_HASH]) {
       const run = open(name, { protocol: writeNode(t, [...edits, ...hash]) });
       for (const seed of listSeeds(20)) {
         const { verdict, kinds } = run(seed);
-        t.deepEqual([verdict, kinds], ['broken', [kind]], `seed ${seed}`);
+        t.deepEqual(
+          [verdict, kinds],
+          ['broken', name === NEWEST ? [kind, 'another value'] : [kind]],
+          `seed ${seed}`,
+        );
       }
     }
   });
@@ -104,7 +114,7 @@ const OTHER_BUGS: readonly (readonly [kind: string, name: string, Edit, loss?: s
   ['the replicas do not depend on the key', 'create.conf', [START, '0']],
   ['the nodes disagree on the replicas', 'create.conf', [START, 'this.node.hashKey(key + this.node.id)']],
   ['the ring chooses the wrong replicas', 'create.conf', [', ...this.tokens];', '];']],
-  ['a replica has not stored what it acknowledged', 'update.conf', ["kind !== 'read'", "kind === 'create'"]],
+  ['a replica has not stored what it acknowledged', 'update.conf', IGNORES_UPDATES],
   [
     'a stored write is answered as failed',
     'update.conf',
@@ -145,6 +155,99 @@ for (const [kind, name, edit, loss] of OTHER_BUGS)
     t.is(verdict, 'broken');
     t.true(kinds.includes(kind), kinds.join());
   });
+
+const TRUSTS_ITSELF: Edit = ['replicas.length < settings.writeQuorum', 'false'];
+const SKIPPED_LESSONS: readonly (readonly [bug: string, name: string, why: RegExp, ...Edit[]])[] = [
+  [
+    'contacts only the introducer, and only when alone',
+    JOIN,
+    /ring/,
+    ['this.draw(absent, 1)', '(peers.length ? [] : [1])'],
+  ],
+  [
+    'gives up when two replies differ',
+    NEWEST,
+    /found no answer/,
+    [
+      'votes.size < settings.readQuorum',
+      'new Set([...votes.values()].map((vote) => vote.entry?.value)).size > 1',
+    ],
+  ],
+  [
+    'answers failed after two refusals',
+    DELETED,
+    /told that it had no effect/,
+    ['.some(({ success }) => success)', '.length === 0'],
+  ],
+  ['trusts its ring of one', RANDOM, /\((update|delete) of \S+\) answered not-found/, TRUSTS_ITSELF],
+  [
+    'copies an entry only after a change',
+    RANDOM,
+    /node 2 has no copy/,
+    [
+      'this.confirmed.set(',
+      'const sent = [key, entry.version, this.ring.getReplicas(key)].join(); this[sent] = (this[sent] ?? 0) + 1; if (this[sent] > 2) continue; this.confirmed.set(',
+    ],
+  ],
+];
+for (const [bug, name, why, ...edits] of SKIPPED_LESSONS)
+  test(`a node that ${bug} fails ${name}`, (t) => {
+    const run = open(name, { protocol: writeNode(t, edits) });
+    for (const seed of listSeeds(20))
+      t.regex(
+        run(seed)
+          .failures.map((failure) => `${failure.kind}: ${failure.why}`)
+          .join(),
+        why,
+        `seed ${seed}`,
+      );
+  });
+
+test('the reference node keeps a value if a lone node is asked to create its key, and if its replicas restart', (t) => {
+  const file = join(temporaryFolder(t), 'a.yaml');
+  const faults = [
+    { at: 20, operation: { create: 'apple', value: 'old' } },
+    { at: 30, partition: { isolate: 'n1' }, until: 60 },
+    { at: 55, operation: { create: 'apple', value: 'new', by: 'n1' } },
+    ...['n5', 'n2', 'n8'].map((crash, turn) => ({ at: 100 + 40 * turn, crash, until: 105 + 40 * turn })),
+    { at: 220, operation: { read: 'apple', expect: 'old' } },
+  ];
+  writeFileSync(
+    file,
+    JSON.stringify({ title: 'a', profile: 'classic', cluster: { nodes: 10 }, faults, end: 250 }),
+  );
+  t.is(open(file, { protocol: REFERENCE })().verdict, 'holds');
+});
+
+test('the reference node drops no copy on the word of its former replicas', (t) => {
+  // In this seed, a key gets three other replicas between a round of copies and their confirmations.
+  t.deepEqual(open('read.conf', { protocol: REFERENCE, set: { hashModulo: 'on' } })(1).kinds, []);
+});
+
+test('a cluster of one node that refuses all writes is undecided', (t) => {
+  t.is(open('create.conf', { protocol: REFERENCE, set: { nodes: '1' } })().verdict, 'undecided');
+});
+
+test('the update that must fail need not reach the last replica, but the read must', (t) => {
+  const protocol = writeNode(t, [
+    ['if (!votes.has(replica))', 'if (!votes.has(replica) && message.version[0] !== 225)'],
+  ]);
+  t.deepEqual(
+    ['update.conf', 'read.conf'].map((name) => open(name, { protocol })().points?.earned),
+    [40, 31],
+  );
+});
+
+test('a ring moves as many copies in an own node as in the built-in one, and hash modulo N moves more', (t) => {
+  const [builtIn, ring, modulo] = [
+    {},
+    { protocol: REFERENCE },
+    { protocol: REFERENCE, set: { hashModulo: 'on' } },
+  ].map((flags) => open('read.conf', flags)().facts?.figures.copiesMoved);
+  t.is(ring, builtIn);
+  t.true(Number(modulo) > 2 * Number(ring), `${modulo} and ${ring}`);
+  t.is(open('create.conf', {})().facts?.figures.copiesMoved, null);
+});
 
 test('the classic testcases accept another hash, and a delete that erases its entry', (t) => {
   const protocol = writeNode(t, [...OTHER_HASH, ERASES]);
