@@ -1,7 +1,13 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import test, { type ExecutionContext } from 'ava';
-import { type Edit, KEEPS_SURPLUS, writeNode } from '../store/own/edited-node.ts';
+import {
+  type Edit,
+  IGNORES_UPDATES,
+  KEEPS_SURPLUS,
+  PRINTS_RECORDS,
+  writeNode,
+} from '../store/own/edited-node.ts';
 import { follow } from './follow.ts';
 
 function prepare(t: ExecutionContext, source: string | readonly Edit[]) {
@@ -107,6 +113,50 @@ test('an exception fails its testcase, and the others still run', async (t) => {
   t.regex(graded.stdout, /0\/40.*30\/30.*tick 100.*node\.ts:\d+.*30\/70 points/s);
 });
 
+test('an impossible state scores nothing in grade, but its JSON keeps the points of the log', async (t) => {
+  const { run } = prepare(t, [IGNORES_UPDATES]);
+  const line = 'grade update.conf --protocol node.ts --seeds 1';
+  t.regex((await run(line)).stdout, / 0\/40 points\n$/);
+  t.like(JSON.parse((await run(`${line} --json`)).stdout).grades[0], {
+    held: 0,
+    worst: { points: { earned: 40 } },
+  });
+  const { status, stdout } = await run(`${line} --csv`);
+  t.is(status, 1);
+  t.regex(stdout, /\nnode\.ts,0,0,0,"update, seed 1: node \d+ reported success/);
+});
+
+test('a row ignores debug prints, and does not count an undecided scenario as passed', async (t) => {
+  const { folder, run } = prepare(t, [PRINTS_RECORDS]);
+  for (const [name, end] of Object.entries({ long: 310, short: 50 }))
+    writeFileSync(
+      join(folder, `${name}.yaml`),
+      `{ title: a, profile: classic, checkState: true, end: ${end} }`,
+    );
+  const { status, stdout } = await run('grade . create.conf --protocol node.ts --seeds 1 --csv');
+  t.is(status, 2);
+  t.regex(
+    stdout,
+    /^node,create,long,short,points,scenarios passed,reason\r\nnode\.ts,3,passed,undecided,3,1,"short, seed 1: .*\r\n$/,
+  );
+});
+
+test('a cell shows the worst seed', async (t) => {
+  const { run } = prepare(t, [['this.count += 1;', "if (operation.key === '0FsU9') return;"]]);
+  const line = 'grade create.conf --protocol node.ts --csv --seeds';
+  t.regex((await run(`${line} 0..2`)).stdout, /\nnode\.ts,0,0,0,"create, seed 1: /);
+});
+
+test('a node that does not load gets a row of one line, whose text is no formula', async (t) => {
+  const { folder, run } = prepare(t, '');
+  for (const source of ['export default (', "throw new Error('a\",\\n=1')"]) {
+    writeFileSync(join(folder, '=1.ts'), source);
+    const { status, stdout } = await run('grade own-node --protocol =1.ts --csv');
+    t.is(status, 1);
+    t.regex(stdout, /^node,.*\r\n'=1\.ts,(0,){7}(failed,){7}0,0,"?'=1\.ts:1.*\r\n$/);
+  }
+});
+
 test('settings and scenarios that do not fit an own node are refused', async (t) => {
   const { folder, run } = prepare(t, []);
   writeFileSync(
@@ -119,6 +169,8 @@ test('settings and scenarios that do not fit an own node are refused', async (t)
     ['a.yaml', /detector-accuracy cannot judge an own node/],
     ['a-term-has-one-leader', /names its own code/],
     ['grade 4-keys-move-to-new-nodes', /has no points/],
+    ['grade a.yaml --csv', /cannot judge an own node/],
+    ['grade --json --csv', /exclude each other/],
   ] as const)
     t.regex((await run(`${line} --protocol node.ts`)).stderr, message);
 });

@@ -55,7 +55,7 @@ export const gradeCommand = defineCommand({
       .option('log', textFlag('grade this dbg.log, or all logs below a folder, and run nothing'))
       .option('as', textFlag('with --log: testcase of the log, if its path and records do not show it'))
       .option('nodes', textFlag('with --log: number of nodes in the assignment; 10 if not given'))
-      .option('csv', switchFlag('stores, or with --log: print a table for spreadsheets'))
+      .option('csv', switchFlag('stores, --log or --protocol: print a table for spreadsheets'))
       .option('strict', switchFlag('with --log: give all or no points for each criterion'))
       .example('$0 grade orrery.yaml', 'tell what a store survives')
       .example('$0 grade', 'grade the classic testcases under 100 seeds each')
@@ -94,7 +94,12 @@ export const gradeCommand = defineCommand({
       const { gradeSubmissions } = await import('../grade/grade-submissions.ts');
       return gradeSubmissions({ path: log, testcase: as, nodes, strict, format, color });
     }
-    rejectFlags({ as, nodes, csv, strict }, '--log');
+    rejectFlags({ as, nodes, strict }, '--log');
+    if (protocol !== undefined && chooseFormat({ json, csv }) === 'csv') {
+      const { gradeStudent } = await import('../grade/grade-student.ts');
+      return gradeStudent({ paths: testcases, protocol, ...seedOptions });
+    }
+    rejectFlags({ csv }, '--log or --protocol');
     const { grade } = await import('../grade/grade.ts');
     return grade({ paths: testcases, protocol, ...seedOptions, outFolder: out, json, color });
   },

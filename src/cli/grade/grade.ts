@@ -45,16 +45,20 @@ export async function grade(options: GradeOptions): Promise<ExitStatus> {
     ({ kind, build, seed }) => kind !== 'classic' && build(seed).grading === undefined,
   );
   if (ungraded !== undefined)
-    throw badUsage(`${ungraded.file} has no points; to run it under many seeds, use sweep`);
+    throw badUsage(
+      `${ungraded.file} has no points; to run it under many seeds, use sweep${options.protocol ? ', or add --csv' : ''}`,
+    );
   const paint = await choosePaint(options.color);
   const { firstSeed, seedCount } = options;
   const progress = new ProgressLine(testcases.length * seedCount);
-  const grades = testcases.map((testcase) => gradeTestcase(testcase, options, progress));
+  const results = testcases.map((testcase) => gradeTestcase(testcase, options, progress));
+  const grades = results.map(({ grade }) => grade);
   err.clearProgress();
   if (options.json) out.json({ from: firstSeed, seeds: seedCount, grades });
   else {
     out.line(`seeds ${firstSeed} to ${firstSeed + seedCount - 1}, lowest score of each testcase`);
-    out.lines(formatGrades(grades, paint));
+    const scored = results.map(({ grade, voided }) => ({ ...grade, worst: voided ?? grade.worst }));
+    out.lines(formatGrades(scored, paint));
   }
   return chooseExitStatus(grades);
 }
@@ -65,12 +69,20 @@ function chooseExitStatus(grades: readonly Grade[]): ExitStatus {
   return grades.every(({ held: passedCount, runs }) => passedCount === runs) ? EXIT.ok : EXIT.undecided;
 }
 
-function gradeTestcase(testcase: Testcase, options: GradeOptions, progress: ProgressLine): Grade {
+interface GradedTestcase {
+  /** Has the points of the logs, as `--json` prints them. */
+  readonly grade: Grade;
+  /** The first run with an impossible state, which scores nothing. */
+  readonly voided: Grade['worst'] | undefined;
+}
+
+function gradeTestcase(testcase: Testcase, options: GradeOptions, progress: ProgressLine): GradedTestcase {
   /** For each claim (grading criterion), the number of seeds that missed it. */
   const missCounts = new Map<string, number>();
   let runs = 0;
   let passedCount = 0;
   let worst: Grade['worst'] | undefined;
+  let voided: Grade['worst'] | undefined;
   for (let seed = options.firstSeed; seed < options.firstSeed + options.seedCount; seed += 1) {
     const command = formatRunCommand(testcase, seed);
     const run = InternalError.guard(command, () =>
@@ -96,6 +108,7 @@ function gradeTestcase(testcase: Testcase, options: GradeOptions, progress: Prog
     for (const row of points.rows)
       missCounts.set(row.claim, (missCounts.get(row.claim) ?? 0) + (isMissed(row) ? 1 : 0));
     for (const { kind } of run.facts?.violations ?? []) missCounts.set(kind, (missCounts.get(kind) ?? 0) + 1);
+    if (run.facts?.violations.length) voided ??= { seed, points: { ...points, earned: 0 }, command };
     const verdict = getPointsVerdict(points, run.facts);
     const isFirstFailure = verdict === 'broken' && passedCount === seed - options.firstSeed;
     if (worst === undefined || points.earned < worst.points.earned || isFirstFailure)
@@ -104,13 +117,14 @@ function gradeTestcase(testcase: Testcase, options: GradeOptions, progress: Prog
     if (verdict === 'broken') InternalError.guard(command, () => writeRunFiles(testcase, seed, options));
     progress.step(`${testcase.name} seed ${seed}`);
   }
-  return {
+  const grade = {
     testcase: testcase.name,
     runs,
     held: passedCount,
     worst: must(worst, 'the grade of at least one seed'),
     missed: [...missCounts].filter(([, seeds]) => seeds > 0).map(([claim, seeds]) => ({ claim, seeds })),
   };
+  return { grade, voided };
 }
 
 /** Repeats a run, this time writing its output files. */

@@ -44,7 +44,7 @@ export function judgeRun(scenario: Scenario, options: SimulationOptions = {}): J
 export function gradeRun(
   scenario: Scenario,
 ): Pick<RunVerdicts, 'points' | 'digest'> & Pick<SimulatedRun, 'facts'> {
-  const grader = scenario.grading === undefined ? undefined : new RunGrader(scenario.grading);
+  const grader = scenario.grading === undefined ? undefined : new RunGrader(scenario.grading, scenario);
   const { digest, facts } = simulateWithFacts(scenario, { onRareEvent: (event) => grader?.add(event) });
   return { points: grader?.end(), digest: `${digest}`, facts };
 }
@@ -56,7 +56,7 @@ export function playRun(
   options?: SimulationOptions,
 ): RunRecord {
   const judge = new Judge(scenario);
-  const grader = scenario.grading === undefined ? undefined : new RunGrader(scenario.grading);
+  const grader = scenario.grading === undefined ? undefined : new RunGrader(scenario.grading, scenario);
   const goals = new Set(scenario.protocol?.program?.goals);
   const reachedGoals = new Set<string>();
   const onRareEvent = (event: RareEvent): void => {

@@ -4,6 +4,7 @@
  */
 
 import type { PointsTable } from '../../check/points-table.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { DbgLog } from './logs/dbg-log.ts';
 import { LogReader } from './logs/read-log.ts';
@@ -35,12 +36,16 @@ export class LogGrader {
 export class RunGrader {
   readonly #logGrader: LogGrader;
   readonly #log = new DbgLog((chunk) => this.#logGrader.feed(chunk));
+  readonly #isOwnNode: boolean;
 
-  constructor(subject: ClassicTestcaseKind) {
+  constructor(subject: ClassicTestcaseKind, { protocol }: Pick<Scenario, 'protocol'>) {
     this.#logGrader = new LogGrader(subject);
+    this.#isOwnNode = protocol?.ownNode !== undefined;
   }
 
   add(event: RareEvent): void {
+    // A student's debug print may look like a record of the log.
+    if (this.#isOwnNode && event.kind === 'noted' && event.note.kind === 'said') return;
     this.#log.add(event);
   }
 

@@ -61,7 +61,7 @@ export function playScenario(
 ): PlayedRun {
   const judge = new Judge(wasEdited ? withoutExpectedViolations(scenario) : scenario);
   const isGraded = scenario.grading !== undefined && !wasEdited;
-  const grader = isGraded ? new RunGrader(scenario.grading) : undefined;
+  const grader = isGraded ? new RunGrader(scenario.grading, scenario) : undefined;
   const collector = new RunCollector();
   let eventCount = 0;
   const run = catchError(CustomProtocolError, () =>
