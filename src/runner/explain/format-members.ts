@@ -43,6 +43,8 @@ export function draftMembershipLines(
   lastIndex: number,
 ): readonly LineDraft[] {
   const drafts: LineDraft[] = [];
+  // Only the built-in node is known to remove a member because of a timeout.
+  const isCustom = events.some((event) => event.kind === 'sent' && event.message.kind === 'guest');
   const heartbeats = new HeartbeatTracker(observer, member);
   for (const [eventIndex, event] of events.entries()) {
     if (eventIndex > lastIndex) break;
@@ -52,7 +54,9 @@ export function draftMembershipLines(
     const { kind } = event.note;
     if (kind === 'member-suspected' || kind === 'member-removed')
       drafts.push(...heartbeats.takeSilenceLine());
-    const text = `${nodeName(observer)} ${NOTE_PHRASES[kind](nodeName(member))}`;
+    const reason =
+      kind === 'member-removed' && !isCustom ? ' (TREMOVE has passed since its last heartbeat)' : '';
+    const text = `${nodeName(observer)} ${NOTE_PHRASES[kind](nodeName(member))}${reason}`;
     drafts.push(
       draftLine({ tick: event.tick, eventIndex }, text, kind === 'member-removed' ? 'strong' : 'plain'),
     );
@@ -65,7 +69,7 @@ const NOTE_PHRASES = {
   'member-joined': (member: string) => `adds ${member} to its members`,
   'member-suspected': (member: string) => `suspects ${member} (TFAIL has passed without a heartbeat)`,
   'member-cleared': (member: string) => `hears from ${member} again and no longer suspects it`,
-  'member-removed': (member: string) => `removes ${member} (TREMOVE has passed since its last heartbeat)`,
+  'member-removed': (member: string) => `removes ${member}`,
 };
 
 /**
