@@ -1,6 +1,6 @@
 /**
- * Grades a classic (`*.conf`) testcase by points. The grader sees only the text of the run's `dbg.log`, so it
- * treats a simulated run exactly like the log of an external program.
+ * Grades a classic (`*.conf`) testcase by points. The grader sees only the text of the run's `dbg.log`, as it
+ * does with the log of an external program.
  */
 
 import type { PointsTable } from '../../check/points-table.ts';
@@ -28,7 +28,7 @@ export class LogGrader {
   /** Returns the points. Call it after the last chunk. */
   end(): PointsTable {
     this.#reader.end();
-    return this.#grader.grade();
+    return this.#grader.grade({ allowsTwoPhases: true });
   }
 }
 

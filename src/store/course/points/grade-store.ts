@@ -9,7 +9,7 @@ import { getStartDelay } from './deadlines.ts';
 import { type ExpectedResults, judgeOperation } from './judge-operation.ts';
 import { formatAddress, type LoggedCluster } from './logged-cluster.ts';
 import type { LoggedOperation, OperationLog } from './operation-log.ts';
-import type { GradedStep, StoreClaim } from './store-rubric.ts';
+import type { GradedStep, RubricOptions, StoreClaim } from './store-rubric.ts';
 import {
   CREATE_CLAIM,
   CREATED_KEY_COUNT,
@@ -54,8 +54,12 @@ export function gradeDelete(log: StoreLog): readonly PointsRow[] {
 }
 
 /** Grades READ or UPDATE, in which nodes fail between the operations. */
-export function gradeReadsOrUpdates(verb: 'read' | 'update', log: StoreLog): readonly PointsRow[] {
-  return listGradedSteps(verb).map((step) =>
+export function gradeReadsOrUpdates(
+  verb: 'read' | 'update',
+  log: StoreLog,
+  options: RubricOptions,
+): readonly PointsRow[] {
+  return listGradedSteps(verb, options).map((step) =>
     gradeLoggedClaim(step, log, () => findWrongFailures(step, log) ?? judgeStep(step, verb, log)),
   );
 }

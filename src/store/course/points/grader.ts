@@ -12,7 +12,7 @@ import { CREATE_TICK, DELETE_TICK, gradeCreate, gradeDelete, gradeReadsOrUpdates
 import { LoggedCluster } from './logged-cluster.ts';
 import { MembershipLog } from './membership-log.ts';
 import { OperationLog } from './operation-log.ts';
-import { listGradedSteps } from './store-rubric.ts';
+import { listGradedSteps, type RubricOptions } from './store-rubric.ts';
 import type { ClassicTestcaseKind } from './subject.ts';
 
 /**
@@ -68,11 +68,11 @@ export class Grader {
     return findLastActTick(this.#subject) + getStartDelay(this.#cluster.size);
   }
 
-  grade(): PointsTable {
-    return createPointsTable(this.#rows());
+  grade(options: RubricOptions = {}): PointsTable {
+    return createPointsTable(this.#rows(options));
   }
 
-  #rows(): readonly PointsRow[] {
+  #rows(options: RubricOptions): readonly PointsRow[] {
     const cluster = this.#cluster;
     const startDelay = getStartDelay(cluster.size);
     const log = { cluster, operations: this.#operations };
@@ -85,7 +85,7 @@ export class Grader {
         return gradeDelete(log);
       case 'read':
       case 'update':
-        return gradeReadsOrUpdates(this.#subject, log);
+        return gradeReadsOrUpdates(this.#subject, log, options);
       case 'single-failure':
         return gradeMembership(cluster, this.#membershipLog, { ...plan, failureCounts: [1] });
       case 'multi-failure':
