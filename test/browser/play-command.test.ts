@@ -6,7 +6,7 @@ import { createInterface } from 'node:readline';
 import type { ExecutionContext } from 'ava';
 import test from 'ava';
 import { formatFragment } from '../../src/cli/play/link.ts';
-import { OWN_CODES } from '../../src/runner/report/recording/message-kinds.ts';
+import { OWN_CODES } from '../../src/runner/report/recording/event-log.ts';
 import { EVENT_KINDS } from '../../src/runner/run/event-kinds.ts';
 import { application, temporaryFolder, testcases } from '../cli/application.ts';
 import { follow } from '../cli/follow.ts';

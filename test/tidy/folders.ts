@@ -91,6 +91,5 @@ export const PACKAGES: Readonly<Record<string, readonly string[]>> = {
   'runner/search/sweep': ['node:', 'bullmq', 'ioredis'],
   cli: ['node:', 'yargs', 'chalk', 'yaml', 'valibot'],
   api: ['node:'],
-  // Computed: the protocol that `orrery play` serves beside the page.
-  web: ['vue', 'vite', '@vitejs/', 'uplot', 'd3-selection', 'd3-zoom', '@tanstack/', '(computed)'],
+  web: ['vue', 'vite', '@vitejs/', 'uplot', 'd3-selection', 'd3-zoom', '@tanstack/'],
 };

@@ -102,3 +102,8 @@ export function simulate(
     messages: { sent: sentCount, received: receivedCount, undelivered: sentCount - receivedCount },
   };
 }
+
+/** Returns the number of keys of a store, indexed by their number of current copies. */
+export function countKeysByCopies(world: World<ServingNode>): readonly number[] {
+  return findObserver(world)?.countKeysByCopies() ?? [];
+}

@@ -1,6 +1,5 @@
 import { groupBy } from '../../check/collections.ts';
-import { getKindCode, NO_MESSAGE } from '../../runner/report/recording/event-log.ts';
-import { OWN_CODES } from '../../runner/report/recording/message-kinds.ts';
+import { getKindCode, NO_MESSAGE, OWN_CODES } from '../../runner/report/recording/event-log.ts';
 import type { Playback } from '../../runner/report/recording/playback.ts';
 import { MESSAGE_FAMILIES } from '../../store/format/message.ts';
 

@@ -1,6 +1,7 @@
 import type { TraceEvent } from '../../../sim/trace/event.ts';
 import type { AnyMessage } from '../../../sim/trace/kinds.ts';
-import { type EventLog, getKindCode, NO_EVENT, NO_MESSAGE, OUTCOMES } from './event-log.ts';
+import { findMessageKinds, readMessageKind } from '../../explain/message-kinds.ts';
+import { type EventLog, getKindCode, NO_EVENT, NO_MESSAGE, OUTCOMES, OWN_CODES } from './event-log.ts';
 
 /** The number of rows that the columns start with. It doubles whenever they are full. */
 const INITIAL_CAPACITY = 1 << 14;
@@ -154,4 +155,22 @@ function findPeer(note: EventOf<'noted'>['note']): number {
 function copyInto<Column extends Uint8Array | Int32Array>(source: Column, target: Column): Column {
   target.set(source);
   return target;
+}
+
+/** Gives each kind of an own node's messages a code of its own in `log.message`, and returns those. */
+export function recodeMessages(
+  log: EventLog,
+  events: readonly TraceEvent[],
+): readonly [name: string, code: number][] {
+  const next = { ...OWN_CODES };
+  const kinds = [...findMessageKinds(events)].slice(0, OWN_CODES.count);
+  const codes = new Map(
+    kinds.map(([name, isPeriodic]) => [name, next[isPeriodic ? 'firstPeriodic' : 'first']++]),
+  );
+  for (const [row, event] of events.entries()) {
+    const name = readMessageKind(event);
+    const code = name === undefined ? undefined : codes.get(name);
+    if (code !== undefined) log.message[row] = code;
+  }
+  return [...codes];
 }

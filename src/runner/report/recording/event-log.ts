@@ -45,6 +45,9 @@ export function findTickStarts({ tick, length }: EventLog, lastTick: number): In
 /** The value in `EventLog.message` for events that carry no message. */
 export const NO_MESSAGE = 255;
 
+/** The codes of an own node's messages lie above those of `getKindCode`. Any further kinds keep the code of `guest`. */
+export const OWN_CODES = { first: 222, firstPeriodic: 238, count: 16 };
+
 const CODE_BY_KIND: ReadonlyMap<string, number> = new Map(EVENT_KINDS.map((name, code) => [name, code]));
 
 /** Encodes the kind of an event, note or message as its index in `EVENT_KINDS`, or throws. */

@@ -19,9 +19,8 @@ import { FREQUENT_EVENTS } from '../../run/event-kinds.ts';
 import { Judge, type JudgedRun } from '../../run/judge.ts';
 import { simulate } from '../../run/simulate.ts';
 import { getPointsVerdict, getScenarioVerdict } from '../../run/verdict.ts';
-import { EventLogWriter } from './event-log-writer.ts';
+import { EventLogWriter, recodeMessages } from './event-log-writer.ts';
 import { listOperations } from './list-operations.ts';
-import { recodeMessages } from './message-kinds.ts';
 import type { Playback, RingPlan, RunOutcome, WorldEvent } from './playback.ts';
 
 /** Longer runs do not keep their event objects, to save memory. Explaining their failures takes a rerun. */

@@ -7,6 +7,7 @@ import type { TraceEvent } from '../../../sim/trace/event.ts';
 import { formatKey, formatValue, nodeName } from '../../../sim/trace/format/name.ts';
 import { NODE_WORDING } from '../../../sim/trace/format/wording.ts';
 import { formatServed } from '../../explain/format-own-node.ts';
+import { readMessageKind } from '../../explain/message-kinds.ts';
 import type { Recording } from '../../explain/recording.ts';
 import { formatFault } from '../../explain/steps/format-faults.ts';
 import {
@@ -17,7 +18,6 @@ import {
   type StoryLine,
 } from '../../explain/steps/line.ts';
 import { describeEvent } from '../../run/trace.ts';
-import { readMessageKind } from './message-kinds.ts';
 import { type Holding, simulateStoredRecords } from './stored-records.ts';
 
 const MAX_STEPS = 40;

@@ -1,6 +1,7 @@
 import { runsStore } from '../../../sim/scenario/own-node.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { findObserver } from '../../../store/facts/store-observer.ts';
+import { countKeysByCopies } from '../../run/simulate.ts';
+
 import { openSimulation } from '../../run/simulation.ts';
 import { createRecorder } from '../../run/trace.ts';
 
@@ -20,12 +21,11 @@ export function sampleCopies(scenario: Scenario, stopTick = Infinity): readonly 
   const simulation = openSimulation(scenario, createRecorder(), { stopTick });
   const { world } = simulation;
   const samples: CopySample[] = [];
-  const observer = findObserver(world);
-  while (observer !== undefined && !simulation.isOver) {
+  while (!simulation.isOver) {
     const tick = world.now;
     simulation.playTick();
     if (tick % intervalTicks === 0 || simulation.isOver)
-      samples.push({ tick, keyCounts: observer.countKeysByCopies() });
+      samples.push({ tick, keyCounts: countKeysByCopies(world) });
   }
   return samples;
 }

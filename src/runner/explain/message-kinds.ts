@@ -1,11 +1,8 @@
 /** Groups the messages of an own node by their field `kind` or `type`. */
 
-import { getOrAdd } from '../../../check/collections.ts';
-import type { TraceEvent } from '../../../sim/trace/event.ts';
-import type { EventLog } from './event-log.ts';
+import { getOrAdd } from '../../check/collections.ts';
+import type { TraceEvent } from '../../sim/trace/event.ts';
 
-/** The codes of these kinds lie above those of `getKindCode`. Any further kinds keep the code of `guest`. */
-export const OWN_CODES = { first: 222, firstPeriodic: 238, count: 16 };
 const WINDOW_TICKS = 25;
 
 export function readMessageKind(event: TraceEvent): string | undefined {
@@ -28,22 +25,4 @@ export function findMessageKinds(events: readonly TraceEvent[]): ReadonlyMap<str
   const isPeriodic = (windows: ReadonlySet<number>): boolean =>
     [...quiet].filter((window) => windows.has(window)).length > Math.max(1, quiet.size / 2);
   return new Map([...windowsByKind].map(([name, windows]) => [name, isPeriodic(windows)]));
-}
-
-/** Gives each kind a code of its own in `log.message`, and returns those. */
-export function recodeMessages(
-  log: EventLog,
-  events: readonly TraceEvent[],
-): readonly [name: string, code: number][] {
-  const next = { ...OWN_CODES };
-  const kinds = [...findMessageKinds(events)].slice(0, OWN_CODES.count);
-  const codes = new Map(
-    kinds.map(([name, isPeriodic]) => [name, next[isPeriodic ? 'firstPeriodic' : 'first']++]),
-  );
-  for (const [row, event] of events.entries()) {
-    const name = readMessageKind(event);
-    const code = name === undefined ? undefined : codes.get(name);
-    if (code !== undefined) log.message[row] = code;
-  }
-  return [...codes];
 }
