@@ -77,6 +77,7 @@ export class ConsensusRegister {
   readonly preparedBallots = new PreparedBallots();
   readonly #options: RegisterOptions;
   readonly #proposals = new Map<number, ConsensusProposal>();
+  readonly #proposalsByRequest = new Map<RequestId | undefined, ConsensusProposal>();
   /** Serializes this node's operations on each key, as concurrent ballots would only reject each other. */
   readonly #queue = new KeyQueue<ConsensusProposal>();
   /** The `onDecided` callback of each key that is being reproposed. */
@@ -91,11 +92,11 @@ export class ConsensusRegister {
   }
 
   isHandling(request: RequestId): boolean {
-    return this.#findByRequest(request) !== undefined;
+    return this.#proposalsByRequest.get(request) !== undefined;
   }
 
   cancel(request: RequestId, now: Tick, effects: Effects): void {
-    const proposal = this.#findByRequest(request);
+    const proposal = this.#proposalsByRequest.get(request);
     if (proposal !== undefined) this.#finish(proposal, 'cancelled', now, effects);
   }
 
@@ -144,7 +145,7 @@ export class ConsensusRegister {
 
   /** Handles a replica's reply to the initial query of a read. */
   onFetched(from: NodeId, message: Extract<Message, { kind: 'fetched' }>, now: Tick, effects: Effects): void {
-    const proposal = this.#findByRequest(message.request);
+    const proposal = this.#proposalsByRequest.get(message.request);
     if (proposal?.stage !== 'querying' || !proposal.awaitsReply(from)) return;
     proposal.replies.push({ from, record: message.record });
     if (!proposal.hasMajority) return;
@@ -226,6 +227,7 @@ export class ConsensusRegister {
     this.#proposalCount += 1;
     const proposal = new ConsensusProposal({ id, request, operation, writeId, deadline });
     this.#proposals.set(id, proposal);
+    if (request !== undefined) this.#proposalsByRequest.set(request, proposal);
     return proposal;
   }
 
@@ -383,6 +385,7 @@ export class ConsensusRegister {
   ): void {
     const { key } = proposal.operation;
     this.#proposals.delete(proposal.id);
+    this.#proposalsByRequest.delete(proposal.request);
     effects.cancelTimer(createTimerId('register', proposal.id));
     if (proposal.isRepair) this.#reproposeCallbacks.delete(key);
     else if (outcome !== 'cancelled') this.#replyToClient(proposal, outcome, effects);
@@ -401,11 +404,6 @@ export class ConsensusRegister {
     const copies = operation.kind === 'read' ? undefined : proposal.acceptedBy.length;
     const decided = { request, operation, replicas: keyQuorum.replicas, copies };
     replyToClient(decided, result, result.kind === 'ok' ? version : undefined, effects);
-  }
-
-  #findByRequest(request: RequestId): ConsensusProposal | undefined {
-    for (const proposal of this.#proposals.values()) if (proposal.request === request) return proposal;
-    return undefined;
   }
 
   #findByBallot(ballot: Version, stage: ConsensusProposal['stage']): ConsensusProposal | undefined {

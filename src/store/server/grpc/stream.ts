@@ -23,14 +23,19 @@ export interface Call {
   on(event: 'error', listener: (error: Error) => void): unknown;
 }
 
-/** When a peer's data last arrived, as `performance.now()` times. */
+/** When a peer connected, and when its data last arrived, as `performance.now()` times. */
 export interface Arrivals {
+  readonly connectedAt: number;
   anyAt: number;
   /** For a large frame, or a part of one. */
   largeAt: number;
 }
 
-export const NO_ARRIVALS: Readonly<Arrivals> = { anyAt: -Infinity, largeAt: -Infinity };
+export const NO_ARRIVALS: Readonly<Arrivals> = {
+  connectedAt: Infinity,
+  anyAt: -Infinity,
+  largeAt: -Infinity,
+};
 
 export interface StreamListener {
   /** Called with the peer's handshake. Returns the reason to refuse the peer, or undefined to accept it. */
@@ -63,7 +68,7 @@ export interface PeerStreamOptions {
  */
 export class PeerStream {
   readonly isOutbound: boolean;
-  readonly arrivals: Arrivals = { ...NO_ARRIVALS };
+  readonly arrivals: Arrivals = { ...NO_ARRIVALS, connectedAt: performance.now() };
   readonly #call: Call;
   readonly #listener: StreamListener;
   readonly #abortCall: (reason: string) => void;

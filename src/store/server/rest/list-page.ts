@@ -1,6 +1,6 @@
 import type { Key } from '../../../base/model/ids.ts';
 import type { GetScanResult, KeyPage, RangeListing } from '../../../base/model/listing.ts';
-import type { Level, OperationResult } from '../../../base/model/operation.ts';
+import { type Level, type OperationResult, UNAVAILABLE } from '../../../base/model/operation.ts';
 import { ticks } from '../../../base/model/time.ts';
 import { MAX_KEY_CHARACTERS } from '../../node/listing/scan-keys.ts';
 import { toReadResult } from '../../node/replication/client-reply.ts';
@@ -22,7 +22,7 @@ export type EncodeResult = (key: Key, result: OperationResult) => Buffer;
 export interface PageRequest {
   readonly listing: RangeListing;
   readonly level: Level | undefined;
-  /** It covers the scan and the reads, since a page can end early. */
+  /** The page ends early at this timeout, once it has got past its first key. */
   readonly timeoutMs: number | undefined;
   /** Set if the page is to have values. */
   readonly encode?: EncodeResult | undefined;
@@ -35,7 +35,7 @@ export interface ListedPage {
 }
 
 type Scan = Extract<KeyPage, { kind: 'ok' }> & { readonly getResult: GetScanResult };
-type Entry = Buffer | 'deleted' | 'unsettled';
+type Entry = Buffer | 'deleted' | 'failed';
 
 /**
  * Lists one page. Except at level `one`, a key whose newest version no quorum has shown is settled by a normal read,
@@ -47,7 +47,7 @@ export async function listPage(
   { listing, level, timeoutMs, encode }: PageRequest,
 ): Promise<ListedPage | 'busy' | 'failed'> {
   const session = new ReadSession(queue, connection, timeoutMs);
-  if (timeoutMs !== undefined) session.endsAt = performance.now() + timeoutMs;
+  const deadline = performance.now() + (timeoutMs ?? Infinity);
   const scan = await scanReplicas(
     session,
     level === 'one' ? listing : { ...listing, tombstones: 'undecided' },
@@ -56,7 +56,7 @@ export async function listPage(
 
   const toEntry = (key: Key, result: OperationResult): Entry => {
     if (result.kind === 'failed' && result.reason === 'not-found') return 'deleted';
-    return encode?.(key, result) ?? (result.kind === 'ok' ? NO_VALUE : 'unsettled');
+    return result.kind === 'ok' ? (encode?.(key, result) ?? NO_VALUE) : 'failed';
   };
   const usesLocalValues = level !== 'linearizable' && level !== 'cas';
   const scanned = scan.keys.map((key) => {
@@ -70,18 +70,22 @@ export async function listPage(
   const entries = new Map<Key, Buffer>();
   let [bytes, lastBytes] = [0, 0];
   for (const [index, { key, needsRead, localRecord }] of scanned.entries()) {
-    // Each page gets past at least one key.
     const shortPage = index === 0 ? undefined : { entries, next: scan.keys[index - 1] };
     if (reader.isUnread(key)) {
       const isFull =
         bytes + lastBytes > MAX_PAGE_BYTES || (queue.readBudget.hasWaiters && bytes > MAX_HELD_BYTES);
       if (shortPage && (isFull || session.isPastHalfTime)) return shortPage;
+      if (shortPage) session.endsAt = deadline;
       await reader.readUpTo(key);
-      if (shortPage && performance.now() >= session.endsAt) return shortPage;
     }
     const entry = needsRead ? reader.take(key) : (encode?.(key, toReadResult(localRecord)) ?? NO_VALUE);
-    if (entry === 'unsettled') return shortPage ?? 'failed';
     if (entry === 'deleted') continue;
+    if (entry === 'failed') {
+      // The next page tries the key again. Only a page with values can mark its first key as failed, and go on.
+      if (shortPage || encode === undefined) return shortPage ?? 'failed';
+      entries.set(key, encode(key, UNAVAILABLE));
+      continue;
+    }
     lastBytes = entry.length;
     bytes += lastBytes;
     if (shortPage && entries.size > 0 && bytes > MAX_PAGE_BYTES) return shortPage;

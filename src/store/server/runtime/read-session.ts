@@ -1,13 +1,14 @@
 import type { NodeId } from '../../../base/model/ids.ts';
 import type { Operation } from '../../../base/model/operation.ts';
+import type { Arrivals } from '../grpc/stream.ts';
 import { LIMITS } from '../limits.ts';
 import type { ClientConnection, RequestQueue } from './request-queue.ts';
 import type { CancelRequests, Runtime } from './runtime.ts';
 
 /** How often a waiting step checks whether its client has left, or others need its memory. */
 const POLL_MS = 100;
-/** Without `timeout_ms`, a step may take this many default timeouts while large messages keep arriving. */
-const TRANSFER_TIMEOUTS = 3;
+/** A node always hears itself. */
+const OWN_ARRIVALS: Arrivals = { connectedAt: -Infinity, anyAt: Infinity, largeAt: -Infinity };
 
 /** One round trip of a session: the scan of a listing, or a batch of reads. */
 export interface ReadStep {
@@ -34,7 +35,7 @@ export class ReadSession {
   readonly #connection: ClientConnection;
   readonly #clientTimeoutMs: number | undefined;
   readonly #timeoutMs: number;
-  /** The wait for replicas that send nothing at all. By default it is one operation timeout, half of `#timeoutMs`. */
+  /** The wait for replicas that are disconnected or suspected. By default it is one operation timeout, half of `#timeoutMs`. */
   readonly #silenceMs: number;
   readonly #startedAt = performance.now();
   /** The replicas that sent nothing during a step that failed. */
@@ -119,25 +120,28 @@ export class ReadSession {
   #isOverdue(step: ReadStep, sentAt: number, deadline: number): boolean {
     const now = performance.now();
     if (this.#clientTimeoutMs !== undefined) return now >= deadline;
-    if (now >= deadline)
-      return now >= sentAt + TRANSFER_TIMEOUTS * this.#timeoutMs || !this.#isArriving(step, sentAt);
+    if (now >= deadline) return now >= sentAt + LIMITS.timeoutMs || !this.#isArriving(step, sentAt);
     const reads = now - sentAt < this.#silenceMs ? [] : step.listOpenReads();
-    return reads.length > 0 && !reads.some((read) => this.#hasLiveReplicas(read, sentAt));
-  }
-
-  #hasLiveReplicas(read: Operation, since: number): boolean {
-    return this.#hasEnough(read, (node) => this.#isHeard(node, since));
+    const isConnected = (node: NodeId): boolean => this.#getArrivals(node).connectedAt <= now;
+    return reads.length > 0 && !reads.some((read) => this.#hasEnough(read, isConnected));
   }
 
   /** Whether a read's replicas are alive, and its reply may be part of a large message or wait behind one. */
   #isArriving(step: ReadStep, sentAt: number): boolean {
     const since = performance.now() - this.#queue.defaultTimeoutMs / 2;
-    const alive = step.listOpenReads().filter((read) => this.#hasLiveReplicas(read, sentAt));
-    return this.#listReplicas(alive).some((node) => this.#queue.peers.getArrivals(node).largeAt > since);
+    // A message is lost with its connection.
+    const mayReply = (node: NodeId): boolean =>
+      this.#getArrivals(node).connectedAt <= sentAt && this.#isHeard(node, sentAt);
+    const alive = step.listOpenReads().filter((read) => this.#hasEnough(read, mayReply));
+    return this.#listReplicas(alive).some((node) => this.#getArrivals(node).largeAt > since);
+  }
+
+  #getArrivals(node: NodeId): Readonly<Arrivals> {
+    return node === this.#getRuntime()?.core?.id ? OWN_ARRIVALS : this.#queue.peers.getArrivals(node);
   }
 
   #isHeard(node: NodeId, since: number): boolean {
-    return node === this.#getRuntime()?.core?.id || this.#queue.peers.getArrivals(node).anyAt > since;
+    return this.#getArrivals(node).anyAt > since;
   }
 
   #hasEnough(read: Operation, isUp: (node: NodeId) => boolean): boolean {

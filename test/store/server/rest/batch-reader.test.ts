@@ -104,13 +104,20 @@ test('nothing is fetched for a client that left while it waited', async (t) => {
   t.is(batches.join(), 'up/1');
 });
 
-test('the default timeout is extended while a large message arrives, but not forever', async (t) => {
-  const { queue } = createQueue();
-  queue.peers.getArrivals = () => ({ anyAt: performance.now(), largeAt: performance.now() });
-  const startedAt = performance.now();
-  t.deepEqual((await read(queue, ['silent'])).found, []);
-  t.true(performance.now() - startedAt >= 3 * queue.defaultTimeoutMs);
-});
+for (const [event, change] of [
+  ['they stop', { largeAt: 0 }],
+  ['the connection is lost', { connectedAt: Infinity }],
+] as const)
+  test(`a read waits while large messages arrive, until ${event}`, async (t) => {
+    const { queue, openBatches } = createQueue();
+    const arrivals = { connectedAt: 0, anyAt: Infinity, largeAt: Infinity };
+    queue.peers.getArrivals = () => arrivals;
+    const reading = read(queue, ['silent']);
+    await sleep(15 * queue.defaultTimeoutMs);
+    t.is(openBatches.size, 1);
+    Object.assign(arrivals, change);
+    t.like(await Promise.race([reading, sleep(30_000, {}, { ref: false })]), { keys: ['silent'] });
+  });
 
 test('a closing queue waits for a read that has begun, and fails a new one', async (t) => {
   const { queue, batches } = createQueue();

@@ -47,6 +47,12 @@ test('a page neither lists nor skips a key that cannot be settled', async (t) =>
   t.like(await list(['agreed', 'silent', 'up'], { timeoutMs }), { page: 'agreed', next: 'agreed' });
   t.is(await list(['silent', 'up'], { timeoutMs }), 'failed');
   t.like(await list(['silent', 'up'], { timeoutMs, encode }), { page: 'silent=failed,up=1' });
+  t.like(await list(['silent', 'silent2'], { timeoutMs, encode }), { page: 'silent=failed', next: 'silent' });
+});
+
+test('the first value of a page is read even if that takes longer than the timeout', async (t) => {
+  const { page } = await list(['large'], { timeoutMs: 0, encode });
+  t.is(page.length, 'large='.length + 300_000);
 });
 
 test('a scan is cancelled when its client leaves', async (t) => {
