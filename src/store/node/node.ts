@@ -348,7 +348,7 @@ export class Node {
       else clockComparison.checkNewcomer(member, this.#now, effects, admit);
     }
     if (present) return;
-    dispatcher.coordinator.onMemberRemoved(member, effects);
+    dispatcher.coordinator.onMemberRemoved(member, effects.readLimits, effects);
     lister.onMemberRemoved(member, effects);
   }
 

@@ -19,6 +19,7 @@ import { HintSender } from './hint-sender.ts';
 import { buildQuorum, type KeyQuorum } from './key-quorum.ts';
 import { chooseQuorumSize } from './level.ts';
 import { PendingOperation, type ReplicaReply } from './pending-operation.ts';
+import type { ReadLimits } from './read-limits.ts';
 import { SpareReplicas } from './read-order.ts';
 import { beginReadRepair, planReadRepair, repairLateReplica } from './read-repair.ts';
 import { addTargetIncarnation, targetIncarnations } from './target-incarnations.ts';
@@ -187,10 +188,13 @@ export class Coordinator {
     }
   }
 
-  /** Stops waiting for replies from a member that the failure detector has removed. */
-  onMemberRemoved(member: NodeId, effects: Effects): void {
+  /**
+   * Stops waiting for replies from a member that the failure detector has removed. A limited read waits on: the values
+   * of its batch may be what delays the member's heartbeats, and its driver can see that.
+   */
+  onMemberRemoved(member: NodeId, limits: ReadLimits, effects: Effects): void {
     for (const pending of [...this.#pending.values()])
-      if (pending.markRemoved(member)) this.#advance(pending, effects);
+      if (!limits.has(pending.request) && pending.markRemoved(member)) this.#advance(pending, effects);
   }
 
   /** Called when an operation's timer fires. Asks the spare replicas if there are any, or else times out. */

@@ -26,6 +26,10 @@ export class ReadLimits {
     this.#limits.set(request, maxCharacters);
   }
 
+  has(request: RequestId): boolean {
+    return this.#limits.get(request) !== undefined;
+  }
+
   /** Returns undefined if the read had no limit, or has already ended. */
   remove(request: RequestId): number | undefined {
     const limit = this.#limits.size === 0 ? undefined : this.#limits.get(request);

@@ -1,3 +1,4 @@
+import { isUtf8 } from 'node:buffer';
 import type { IncomingHttpHeaders } from 'node:http';
 import { type Key, key } from '../../../base/model/ids.ts';
 import type { KeyRange } from '../../../base/model/listing.ts';
@@ -104,7 +105,7 @@ export class QueryParameters {
     if (cursor === undefined) return undefined;
     const bytes = Buffer.from(cursor, 'base64url');
     // Node skips invalid characters when decoding, so validate by encoding again.
-    if (bytes.length === 0 || bytes.toString('base64url') !== cursor)
+    if (bytes.length === 0 || !isUtf8(bytes) || bytes.toString('base64url') !== cursor)
       throw badRequest(
         'cursor is invalid: pass the cursor of the previous page, or leave it out for the first',
       );

@@ -4,6 +4,7 @@ import { UNAVAILABLE } from '../../../../src/base/model/operation.ts';
 import { tick } from '../../../../src/base/model/time.ts';
 import type { Message } from '../../../../src/store/node/message.ts';
 import { LAN } from '../../../../src/store/node/profiles.ts';
+import { GOSSIP_TIMER } from '../../../../src/store/node/timer.ts';
 import { createIntroducer } from '../lone-node.ts';
 import { RecordedEffects, replies, sends } from '../recorded-effects.ts';
 import { recordAt } from './records.ts';
@@ -69,3 +70,20 @@ for (const [level, cacheCoherence] of [
     t.deepEqual(answer(), []);
   });
 }
+
+test('a limited read outlasts the removal of its replicas, and any other read fails', (t) => {
+  const lone = createIntroducer(3, LAN);
+  const operation = { kind: 'read', key: key('k') } as const;
+  const requests = [
+    { request, operation, maxCharacters: 9 },
+    { request: requestId(8), operation },
+  ];
+  lone.node.step({ kind: 'requested-many', now, requests }, new RecordedEffects());
+  const failed: number[] = [];
+  for (; lone.now < 2 * LAN.removeAfterTicks; lone.now += LAN.gossipIntervalTicks)
+    for (const effect of lone.elapse(GOSSIP_TIMER)) if (effect.kind === 'reply') failed.push(effect.request);
+  t.deepEqual(failed, [8]);
+  t.like(replies(lone.receive(2, { kind: 'fetched', request, record: undefined })), [
+    { reason: 'not-found' },
+  ]);
+});

@@ -23,3 +23,10 @@ test('a bare percent sign and the escape of U+FFFD are text, but invalid UTF-8 i
   t.is(parameters.prefix, '50% \ufffd');
   t.throws(() => parameters.keys, { message: /^key is not percent-encoded UTF-8/ });
 });
+
+test('the words null and None are no cursors, although they are base64url', (t) => {
+  for (const word of ['null', 'None'])
+    t.throws(() => new QueryParameters(`cursor=${word}`, ['cursor']).cursorKey, {
+      message: /^cursor is invalid/,
+    });
+});
