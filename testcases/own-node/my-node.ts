@@ -6,7 +6,7 @@
 
 import type { StoreContext, StoreHandlers } from 'orrery-sim/protocol';
 
-/** `--set` changes these before `start` is called, so read them inside your functions. */
+/** `--set` changes these, as in `--set gossipFanout=2`. */
 export const settings = {
   gossipFanout: 3,
   removeAfterTicks: 16,
