@@ -128,6 +128,7 @@ test('an impossible state scores nothing in grade, but its JSON keeps the points
 
 test('a row ignores debug prints, and does not count an undecided scenario as passed', async (t) => {
   const { folder, run } = prepare(t, [PRINTS_RECORDS]);
+  t.is((await run('create.conf --protocol node.ts')).status, 0);
   for (const [name, end] of Object.entries({ long: 310, short: 50 }))
     writeFileSync(
       join(folder, `${name}.yaml`),
