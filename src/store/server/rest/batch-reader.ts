@@ -46,6 +46,7 @@ export class BatchReader<Entry> {
   readonly #entries = new Map<Key, Entry>();
   /** The longest value of the last batch, which is the estimate for a read without a limit. */
   #longestValue = BATCH_BYTES / 2;
+  #hasLargeValues = false;
 
   constructor(queue: RequestQueue, session: ReadSession, keys: readonly Key[], options: BatchOptions<Entry>) {
     this.#queue = queue;
@@ -106,6 +107,7 @@ export class BatchReader<Entry> {
   #createStep(batch: Map<Key, PlannedRead>): ReadStep {
     let bytes = [...batch.values()].reduce((sum, { reservedBytes }) => sum + reservedBytes, 0);
     return {
+      isTransfer: this.#hasLargeValues,
       getBytes: () => bytes,
       listOpenReads: () => [...batch.values()].map(({ operation }) => operation),
       start: (runtime, onReply) => {
@@ -114,6 +116,7 @@ export class BatchReader<Entry> {
           if (characters === undefined) this.#finish(key, result);
           // After the second refusal, the read takes any size, so that a busy writer cannot starve it.
           else this.#unreadKeys.set(key, this.#unreadKeys.get(key) === 'unknown' ? characters : 'growing');
+          this.#hasLargeValues ||= (characters ?? this.#longestValue) > MAX_GUESS;
           batch.delete(key);
           bytes -= read.reservedBytes;
           onReply();

@@ -7,11 +7,15 @@ import type { CancelRequests, Runtime } from './runtime.ts';
 
 /** How often a waiting step checks whether its client has left, or others need its memory. */
 const POLL_MS = 100;
+/** Without `timeout_ms`, a replica that has large values to send may be silent for this many default timeouts. */
+const TRANSFER_TIMEOUTS = 3;
 /** A node always hears itself. */
 const OWN_ARRIVALS: Arrivals = { connectedAt: -Infinity, anyAt: Infinity, largeAt: -Infinity };
 
 /** One round trip of a session: the scan of a listing, or a batch of reads. */
 export interface ReadStep {
+  /** Whether earlier replies have shown that the values are large. */
+  readonly isTransfer?: boolean;
   /** The most that the outstanding replies may bring. The step is complete at 0. */
   getBytes(): number;
   /** The reads without a reply. A scan has none. */
@@ -59,7 +63,10 @@ export class ReadSession {
 
   /** Whether the read needs a replica that has already been silent for a whole timeout of this session. */
   isHopeless(read: Operation): boolean {
-    const since = performance.now() - this.#silenceMs;
+    // Until a step has failed, a suspected replica may only be busy.
+    const since =
+      performance.now() -
+      (this.#silentNodes.size > 0 ? this.#silenceMs : TRANSFER_TIMEOUTS * this.#timeoutMs);
     const membership = this.#getRuntime()?.core?.membership;
     if (since < this.#startedAt || membership === undefined) return false;
     // A healthy node is also silent if nobody asks it anything.
@@ -120,7 +127,8 @@ export class ReadSession {
   #isOverdue(step: ReadStep, sentAt: number, deadline: number): boolean {
     const now = performance.now();
     if (this.#clientTimeoutMs !== undefined) return now >= deadline;
-    if (now >= deadline) return now >= sentAt + LIMITS.timeoutMs || !this.#isArriving(step, sentAt);
+    if (now >= (step.isTransfer ? sentAt + TRANSFER_TIMEOUTS * this.#timeoutMs : deadline))
+      return now >= sentAt + LIMITS.timeoutMs || !this.#isArriving(step, sentAt);
     const reads = now - sentAt < this.#silenceMs ? [] : step.listOpenReads();
     const isConnected = (node: NodeId): boolean => this.#getArrivals(node).connectedAt <= now;
     return reads.length > 0 && !reads.some((read) => this.#hasEnough(read, isConnected));

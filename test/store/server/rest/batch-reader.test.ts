@@ -119,6 +119,18 @@ for (const [event, change] of [
     t.like(await Promise.race([reading, sleep(30_000, {}, { ref: false })]), { keys: ['silent'] });
   });
 
+test('a replica that has reported a large value may take longer than the default timeout', async (t) => {
+  const { queue, runtime, batches } = createQueue();
+  const { readMany } = runtime;
+  queue.peers.getArrivals = () => ({ connectedAt: 0, anyAt: 0, largeAt: 0 });
+  runtime.readMany = (...call) => {
+    if (batches.length === 0) return readMany(...call);
+    const timer = setTimeout(() => readMany(...call), 2 * queue.defaultTimeoutMs);
+    return () => clearTimeout(timer);
+  };
+  t.deepEqual((await read(queue, ['large'])).found, ['large']);
+});
+
 test('a closing queue waits for a read that has begun, and fails a new one', async (t) => {
   const { queue, batches } = createQueue();
   const running = read(queue, createKeys('large', 9), '', () => sleep(30));
