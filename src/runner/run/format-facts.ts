@@ -102,7 +102,7 @@ function formatRepair({ figures }: RunFacts): string {
   const { crashes, unnoticedCrashes, detectionTicks, repairTicks, unrepairedKeys } = figures;
   if (crashes === 0) return 'no node crashed';
   const subject = crashes === 1 ? 'the crash was' : 'crashes were';
-  let detection = `${formatCount(crashes, 'crash', 'crashes')}; the node was back before all had removed it, or no running node had it as a member`;
+  let detection = `${formatCount(crashes, 'crash', 'crashes')}; either no running node had the crashed node as a member, or it came back before all had removed it`;
   if (unnoticedCrashes > 0)
     detection = `${crashes === 1 ? subject : `${unnoticedCrashes} of ${crashes} ${subject}`} NOT noticed by all nodes`;
   else if (detectionTicks !== null)
