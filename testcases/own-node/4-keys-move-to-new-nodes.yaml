@@ -1,7 +1,7 @@
 title: Keys move to new nodes, and leave the old ones
 source: docs/guide/own-node.md
 why: >-
-  Three nodes hold all keys when seven more join. A node that is no longer a replica must hand its copy over and then
+  Three nodes hold all keys when seven more join. A node that is no longer a replica must hand its copy to all replicas and then
   drop it, since it will not get later updates.
 profile: classic
 cluster: { nodes: 10, starts: [0, 0, 30, 100, 100, 100, 100, 100, 100, 100] }
@@ -14,8 +14,9 @@ faults:
   - { at: 50, operation: { create: D7, value: v3 } }
   - { at: 50, operation: { create: eagle, value: v4 } }
   - { at: 50, operation: { create: 42nd, value: v5 } }
-  # The old nodes hear of the new ones, but their first copies are lost.
-  - { at: 100, oneWay: { from: [n1, n2, n3], to: [n4, n5, n6, n7, n8, n9, n10] }, until: 130 }
+  # The old nodes hear of the new ones, but their first copies reach only node 4, which then crashes.
+  - { at: 100, oneWay: { from: [n1, n2, n3, n4], to: [n5, n6, n7, n8, n9, n10] }, until: 130 }
+  - { at: 129, crash: n4 }
   - { at: 250, operation: { read: apple, expect: v0 } }
   - { at: 250, operation: { read: Berlin, expect: v1 } }
   - { at: 250, operation: { read: cello, expect: v2 } }

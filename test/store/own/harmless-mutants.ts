@@ -25,13 +25,12 @@ export const HARMLESS_MUTANTS: Readonly<Record<string, string>> = {
     'it wastes memory and messages, but Orrery ignores a second reply',
   'hasQuorum: use > in all.filter(({ entry }) => entry !== undefined).length >= settings.readQuorum':
     'a read waits for the third vote or the timeout',
-  'hasQuorum: use === in entry !== undefined': 'a read still has two votes, as the tutorial demands',
+  'hasQuorum: use === in entry !== undefined':
+    'tolerated: until new replicas have their copies, more reads answer not-found, within the allowed staleness',
   'decideWrite: use <= in votes.size < replicas.length':
     'a refused write is answered as unknown, which says less but is never false',
   'Stabilizer.tick: delete if (this.node.now() % STABILIZE_INTERVAL_TICKS !== 0) return;':
     'copies are sent in every tick',
   'Stabilizer.tick: negate this.node.now() % STABILIZE_INTERVAL_TICKS !== 0':
     'copies are sent in almost every tick',
-  'Stabilizer.confirm: negate this.ring.getReplicas(key).every((id) => holders?.has(id))':
-    'a surplus copy goes after one confirmation, and that replica supplies the others in the next round',
 };

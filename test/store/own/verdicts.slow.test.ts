@@ -291,3 +291,8 @@ test('a key whose copies all crash is a fact, and a run that is too short says w
     t.is(verdict, unchecked ? 'undecided' : 'holds');
   }
 });
+
+test('a node that drops a copy after one confirmation loses a key', (t) => {
+  const protocol = writeNode(t, [['getReplicas(key).every(', 'getReplicas(key).some(']]);
+  t.like(open(MOVE, { protocol })(), { verdict: 'broken', facts: { figures: { lostKeys: 1 } } });
+});
