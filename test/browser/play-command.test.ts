@@ -198,6 +198,19 @@ inBrowser(
   },
 );
 
+test('the session refuses what is no call, and goes on answering', async (t) => {
+  const protocol = writeNode(t, 'export default () => ({});');
+  const { origin } = new URL((await play(t, 'singlefailure.conf', '--protocol', protocol))[1]);
+  const headers = { origin, 'content-type': 'application/json' };
+  const post = async (body: string): Promise<string> =>
+    (await fetch(`${origin}/session`, { method: 'POST', headers, body })).text();
+  for (const body of ['', 'null', '["open"]', '["toString",[1]]'])
+    t.regex(await post(body), /^{"mistake":"this is no call/);
+  const text = '{ title: a, profile: classic, end: 9 }';
+  const request = { file: 'a.yaml', text, protocol, changes: [] };
+  t.regex(await post(JSON.stringify(['open', [request]])), /^{"ok":{"run":1,/);
+});
+
 test("the codes of an own node's messages are those of no other kind", (t) => {
   t.true(EVENT_KINDS.length <= OWN_CODES.first);
 });

@@ -34,13 +34,19 @@ export class SessionRoute {
   handle(request: IncomingMessage, response: ServerResponse): boolean {
     if (request.method !== 'POST' || request.url !== '/session' || !isFromThisPage(request)) return false;
     void readJson(request)
-      .then((call) => ({ ok: this.#call(...(call as [keyof Simulator, unknown[]])) }))
-      .catch((error: Error) => (isUserError(error) ? { mistake: error.message } : { bug: error.stack }))
-      .then((result) => reply(response, 200, 'application/json', formatReply(result)));
+      .catch(() => undefined)
+      .then((call) => formatReply({ ok: this.#call(call) }))
+      .catch((error: Error) =>
+        formatReply(isUserError(error) ? { mistake: error.message } : { bug: error.stack }),
+      )
+      .then((json) => reply(response, 200, 'application/json', json));
     return true;
   }
 
-  #call(method: keyof Simulator, args: readonly unknown[]): unknown {
+  #call(call: unknown): unknown {
+    const [method, args] = (Array.isArray(call) ? call : []) as [keyof Simulator, unknown];
+    if (!Object.hasOwn(Session.prototype, method) || !Array.isArray(args))
+      throw badInput('this is no call of the player; reload the page');
     if (method === 'open') return this.#open(args[0] as RunRequest);
     if (method !== 'close' && Number(args[0]) <= this.#lastClosedId)
       throw badInput('this run is no longer open; reload the page');

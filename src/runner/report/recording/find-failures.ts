@@ -45,7 +45,8 @@ export function findFailures(run: PlayedRun): readonly Finding[] {
 const MAX_EVENTS_BEFORE_ERROR = 20;
 
 function toErrorFinding({ scenario, events = [] }: PlayedRun, message: string): Finding {
-  const steps = selectEventsBeforeError(scenario, events, MAX_EVENTS_BEFORE_ERROR).map(
+  const past = selectEventsBeforeError(scenario, events, MAX_EVENTS_BEFORE_ERROR);
+  const steps = past.map(
     (event): StoryLine => ({
       tick: event.tick,
       eventIndex: events.lastIndexOf(event),
@@ -53,7 +54,7 @@ function toErrorFinding({ scenario, events = [] }: PlayedRun, message: string): 
       weight: 'plain',
     }),
   );
-  const key = events.findLast((event) => event.kind === 'requested')?.operation.key;
+  const key = past.findLast((event) => event.kind === 'requested')?.operation.key;
   return toToldFinding(message, '', { key, lines: steps }, steps.at(-1));
 }
 
