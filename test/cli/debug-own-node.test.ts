@@ -52,6 +52,15 @@ test('--set reaches a copied setting, and a note names each setting that it does
   t.deepEqual(stdout.match(/(?<=note: --set )\w+ \w+/g), ['unused seems', 'latency changes']);
 });
 
+test('--set reaches a copied setting in the CommonJS that tsc emits', async (t) => {
+  const { run, read } = prepare(t, {
+    'node.js': `exports.settings = void 0; exports.settings = { a: 1 }; const A = exports.settings.a;
+      ${printing('A').replace('export default', 'exports.default =')}`,
+  });
+  await run('a.yaml --protocol node.js --set a=7');
+  t.regex(read(), /<7>/);
+});
+
 test('the skeleton emits nothing, and an import of types works with verbatimModuleSyntax', async (t) => {
   const { run, read } = prepare(t, {
     'tsconfig.json': '{ "compilerOptions": { "verbatimModuleSyntax": true } }',

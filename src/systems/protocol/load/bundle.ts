@@ -96,7 +96,7 @@ function createBuildOptions(entry: ProtocolEntry): Esbuild.BuildOptions {
 /** Passes the settings to `module.settings` where they are defined, so that `--set` precedes any code that copies them. */
 function exposeSettings(script: string): string {
   const [, name = 'settings'] = /^ {2}settings: \(\) => (\w+)/m.exec(script) ?? [];
-  const definition = new RegExp(`^(var ${name}|(module\\.)?exports\\.settings) = `, 'm');
+  const definition = new RegExp(`^(var ${name}|(module\\.)?exports\\.settings) = `, 'gm');
   return script.replace(definition, '$&module.settings = ');
 }
 
