@@ -126,9 +126,20 @@ test('an impossible state scores nothing in grade, but its JSON keeps the points
   t.regex(stdout, /\nnode\.ts,0,0,0,"update, seed 1: node \d+ reported success/);
 });
 
+test('a plain run does not end with full points after an impossible state', async (t) => {
+  const { stdout } = await prepare(t, [IGNORES_UPDATES]).run('update.conf create.conf --protocol node.ts');
+  t.regex(stdout, /failed: points withheld; impossible state.*failed +points withheld.*passed +3\/3/s);
+  t.notRegex(stdout, /40\/40/);
+});
+
+test('a plain run grades no print, although the same line costs points in a log', async (t) => {
+  const { run } = prepare(t, [PRINTS_RECORDS]);
+  t.regex((await run('create.conf --protocol node.ts')).stdout, /passed: 3\/3 points/);
+  t.regex((await run('grade --log dbg.log --as create --strict')).stdout, /failed: 0\/3 points/);
+});
+
 test('a row ignores debug prints, and does not count an undecided scenario as passed', async (t) => {
   const { folder, run } = prepare(t, [PRINTS_RECORDS]);
-  t.is((await run('create.conf --protocol node.ts')).status, 0);
   for (const [name, end] of Object.entries({ long: 310, short: 50 }))
     writeFileSync(
       join(folder, `${name}.yaml`),

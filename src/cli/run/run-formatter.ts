@@ -8,7 +8,7 @@ import type { Testcase } from '../../runner/open/testcase.ts';
 import { adviseOnMemory, formatBaseline } from '../../runner/report/terminal/baseline.ts';
 import { listGaps, recommendFaults } from '../../runner/report/terminal/coverage.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
-import { formatPointsScore } from '../../runner/report/terminal/points.ts';
+import { formatPointsScore, formatTotal } from '../../runner/report/terminal/points.ts';
 import { formatClassicHeader, formatClassicResult, formatFiles } from '../../runner/report/terminal/run.ts';
 import {
   formatScenarioHeader,
@@ -52,7 +52,10 @@ const classicFormatter: RunFormatter = {
     return formatClassicResult({ ...result, points }, { logs: copiedLogs, folder, command }, paint);
   },
 
-  formatScore: ({ points }) => formatPointsScore(must(points, 'points')),
+  formatScore: ({ points, facts }) =>
+    facts?.violations.length
+      ? formatTotal(must(points, 'points'), facts)
+      : formatPointsScore(must(points, 'points')),
 };
 
 const scenarioFormatter: RunFormatter = {

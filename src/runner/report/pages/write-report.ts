@@ -119,7 +119,7 @@ function createContent(report: RunReport, folder: string): ReportContent {
     purpose: scenario.why,
     source: scenario.source,
     verdict: getScenarioVerdict(judged, points),
-    points: points === undefined ? '' : formatTotal(points),
+    points: points === undefined ? '' : formatTotal(points, judged.facts),
     rows: [
       ...(points?.rows ?? []).map(createPointsRow),
       ...withoutIdleRows(judged.rows).map(createClaimRow),

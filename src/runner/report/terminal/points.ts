@@ -1,5 +1,6 @@
 import { isMissed, type PointsTable } from '../../../check/points-table.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
+import type { RunFacts } from '../../run/simulate.ts';
 import type { Paint } from './paint.ts';
 import { createStatusCell, formatTable, INDENT_CELL } from './table.ts';
 
@@ -30,8 +31,9 @@ export function formatPointsScore({
   return gradablePoints === 0 ? `–/${total}` : `${earned}/${gradablePoints}`;
 }
 
-/** Formats a score with its unit, such as `40/40 points`. */
-export function formatTotal(table: PointsTable): string {
+/** Formats a score with its unit, such as `40/40 points`. After an impossible state, only a partial score is shown. */
+export function formatTotal(table: PointsTable, facts?: RunFacts): string {
+  if (facts?.violations.length && table.earned === table.gradable) return 'points withheld';
   return table.gradable === 0
     ? `none of ${table.total} points can be graded`
     : `${formatPointsScore(table)} points`;

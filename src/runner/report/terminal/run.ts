@@ -82,10 +82,10 @@ export function formatSummary(results: readonly RunSummary[], paint: Paint): rea
   );
 }
 
-function formatVerdict({ verdict, points }: ClassicResult, paint: Paint): string {
+function formatVerdict({ verdict, points, facts }: ClassicResult, paint: Paint): string {
   const ungradable = points.total - points.gradable;
   const note = ungradable === 0 || points.gradable === 0 ? '' : ` (${ungradable} could not be graded)`;
-  return `${paintVerdict(verdict, paint)}: ${formatTotal(points)}${note}`;
+  return `${paintVerdict(verdict, paint)}: ${formatTotal(points, facts)}${note}`;
 }
 
 /** Formats the first line of a run: `read  read in a group of 10 nodes, seed 1`. */

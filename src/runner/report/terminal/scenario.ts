@@ -87,11 +87,11 @@ export function formatScore({
   facts,
 }: Pick<ScenarioResult, 'rows' | 'points' | 'facts'>): string {
   const shownRows = withoutIdleRows(rows);
-  if (shownRows.length === 0 && points !== undefined) return formatTotal(points);
+  if (shownRows.length === 0 && points !== undefined) return formatTotal(points, facts);
   const total = shownRows.length + (facts?.violations.length ?? 0);
   if (total === 0) return 'nothing was checked';
   const score = `${shownRows.filter((row) => row.met).length}/${total} expectations met`;
-  return points === undefined ? score : `${score}, ${formatTotal(points)}`;
+  return points === undefined ? score : `${score}, ${formatTotal(points, facts)}`;
 }
 
 function formatRequestCounts(
