@@ -71,9 +71,11 @@ function findStateFailures(run: PlayedRun): readonly Finding[] {
     (missed && { kind: `no full points for “${missed.claim}”`, why: missed.seen });
   if (!scenario.protocol?.ownNode || events === undefined || failure === undefined) return [];
   const recording = toRecording(run, events);
-  const story = tellState(recording, findClue(recording));
+  const clue = findClue(recording);
+  const story = tellState(recording, clue);
+  const why = story && clue.choice ? `${failure.why}. The steps show ${story.title}` : failure.why;
   const end = { tick: outcome.endTick, eventIndex: events.length - 1 };
-  return [toToldFinding(failure.kind, failure.why, story ?? {}, story?.climax ?? end)];
+  return [toToldFinding(failure.kind, why, story ?? {}, story?.climax ?? end)];
 }
 
 function toToldFinding(

@@ -22,6 +22,9 @@ import { type Holding, simulateStoredRecords } from './stored-records.ts';
 
 const MAX_STEPS = 40;
 
+/** `choice` says how a key or member was chosen that the failure does not name. */
+type Subject = StateClue & { readonly choice?: string };
+
 export interface StateStory {
   readonly title: string;
   readonly key: string | undefined;
@@ -33,7 +36,7 @@ export interface StateStory {
 /** For a key, this simulates the run again. */
 export function tellState(
   recording: Recording,
-  { key, member, tick = Infinity }: StateClue,
+  { key, member, tick = Infinity, choice }: Subject,
 ): StateStory | undefined {
   const { events, scenario } = recording;
   const drafts =
@@ -64,30 +67,36 @@ export function tellState(
     lines.length < steps.length
       ? `, in steps ${start + 1} to ${start + lines.length} of ${steps.length}`
       : '';
-  return climax && { title: `what happened to ${subject}${part}`, key, lines, climax };
+  return (
+    climax && {
+      title: `what happened to ${subject}${choice ? ` (${choice})` : ''}${part}`,
+      key,
+      lines,
+      climax,
+    }
+  );
 }
 
-/**
- * Returns the key or member of an impossible state. Lost points name neither, so this guesses: an unanswered request, the
- * key with the most requests, or else a removed or crashed member.
- */
-export function findClue({ judged, events, scenario }: Recording): StateClue {
-  const violations: readonly StateClue[] = judged.facts?.violations ?? [];
-  if (violations.length > 0 || !scenario.protocol?.ownNode)
-    return violations.find(({ key, member }) => (key ?? member) !== undefined) ?? {};
-  const requests = events.filter((event) => event.kind === 'requested');
+/** Returns the key or member of the first impossible state. Lost points name neither, so the story says what it follows. */
+export function findClue({ judged, events, scenario }: Recording): Subject {
+  const violations: readonly (StateClue & { readonly kind: string })[] = judged.facts?.violations ?? [];
+  const named = violations.find(({ key, member }) => (key ?? member) !== undefined);
+  if (named !== undefined) return named === violations[0] ? named : { ...named, choice: named.kind };
+  if (violations.length > 0 || !scenario.protocol?.ownNode) return {};
   const [open] = listUnanswered(events);
-  if (open) return { key: open.operation.key, tick: open.tick };
+  if (open) return { key: open.operation.key, tick: open.tick, choice: 'the first key without a reply' };
+  const requests = events.filter((event) => event.kind === 'requested');
   const [key] =
     findMax([...groupBy(requests, ({ operation }) => operation.key)], (a, b) => a[1].length - b[1].length) ??
     [];
-  if (key !== undefined) return { key };
+  if (key !== undefined)
+    return { key, choice: 'the key with the most requests; another may have lost the points' };
   const crashed = events.flatMap((event) => (event.kind === 'host-crashed' ? [event.node] : []));
   const removed = events.flatMap((event) =>
     event.kind === 'noted' && event.note.kind === 'member-removed' ? [event.note.member] : [],
   );
   const member = removed.find((node) => !crashed.includes(node)) ?? crashed[0];
-  return member === undefined ? {} : { member };
+  return member === undefined ? {} : { member, choice: 'an example; another may have lost the points' };
 }
 
 function listUnanswered(
