@@ -1,7 +1,7 @@
 import { readFileSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test, { type ExecutionContext } from 'ava';
-import { temporaryFolder } from './application.ts';
+import { temporaryFolder, testcases } from './application.ts';
 import { follow } from './follow.ts';
 
 const scenario = (fields: string) => `{ title: a, profile: classic, cluster: { nodes: 4 }, ${fields} }`;
@@ -137,4 +137,13 @@ test('explain follows a member that is never removed', async (t) => {
     'explain singlefailure.conf --protocol node.ts',
   );
   t.regex(stdout, /the member n5:.*call node\.joined\(5\).*tick 100 {2}n5 crashes/s);
+});
+
+test('if the ring keeps a crashed node, explain shows that the member was removed', async (t) => {
+  const reference = readFileSync(join(testcases, 'reference-node/reference-node.ts'), 'utf8');
+  const { run } = prepare(t, {
+    'a.yaml': scenario('faults: [{ at: 30, crash: n3 }], end: 400, checkState: true'),
+    'node.ts': reference.replace(/(removed\(member\);)\s*this\.onChange.*/, '$1'),
+  });
+  t.regex((await run('explain a.yaml --protocol node.ts')).stdout, /node 3 is down.*node\.removed\(3\)/s);
 });

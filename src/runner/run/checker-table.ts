@@ -262,7 +262,7 @@ function createPreferenceListsFactory(
 }
 
 /** Checks that no value appears that was never written, in client reads or in the nodes' final records. */
-function checkNoFabrication({ trace, clients }: CheckerInput): Judgement {
+function checkNoFabrication({ trace, clients, scenario }: CheckerInput): Judgement {
   const history = clients.history();
   const records = checkNoFabricatedRecord(trace);
   // Only a successful read or compare-and-set shows a value.
@@ -275,6 +275,7 @@ function checkNoFabrication({ trace, clients }: CheckerInput): Judgement {
   ];
   const verdict = verdicts.length === 0 ? vacuous('no value was read or stored') : mergeVerdicts(verdicts);
   const operations = formatCount(history.size, 'operation');
-  // A survey is a dump of a node's final state. Without one, no records were checked.
-  return { verdict, seen: trace.finalStates.length === 0 ? operations : `${operations}, ${records.seen}` };
+  // A survey is a dump of a node's final state. That of an own node has no records.
+  const hasRecords = trace.finalStates.length > 0 && scenario.protocol?.ownNode === undefined;
+  return { verdict, seen: hasRecords ? `${operations}, ${records.seen}` : operations };
 }

@@ -73,7 +73,7 @@ export function findWrongReplicas(
   { nodes }: Survey,
   keys: readonly Key[],
   replicaCount: number,
-): StateViolation | undefined {
+): (StateViolation & StateClue) | undefined {
   const [first] = nodes;
   if (first === undefined) return undefined;
   const running = new Set(nodes.map(({ id }) => id));
@@ -83,7 +83,7 @@ export function findWrongReplicas(
     const replicas = first.getReplicas(key);
     const crashed = replicas.find((id) => !running.has(id));
     if (crashed !== undefined)
-      return { kind, why: `${formatChoice(first, key)}, but node ${crashed} is down` };
+      return { kind, key, member: crashed, why: `${formatChoice(first, key)}, but node ${crashed} is down` };
     if (replicas.length !== wanted || new Set(replicas).size !== wanted)
       return { kind, why: `${formatChoice(first, key)}, but a key needs ${wanted} different replicas` };
   }

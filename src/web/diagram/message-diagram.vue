@@ -140,7 +140,11 @@ const summary = computed(() => {
       :aria-label="`Space–time diagram: a line for each node, and messages between them. ${summary}. The list of events says the same in words.`"
       @click="handleClick"
     ></canvas>
-    <p class="small muted">{{ summary }}. To zoom, pinch or scroll with Ctrl held.</p>
+    <p class="small muted">
+      {{ summary }}. Kinds that are switched off above are not counted.
+      <template v-if="storyEvents.size > 0">Bold lines belong to the story, whatever their kind.</template>
+      Dashed lines were lost. To zoom, pinch or scroll with Ctrl held.
+    </p>
     <ActionMenu ref="menu" />
   </div>
 </template>

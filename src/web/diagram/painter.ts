@@ -130,7 +130,8 @@ export class DiagramPainter {
       if (x < LEFT_MARGIN) continue;
       ctx.moveTo(x, TOP_MARGIN);
       ctx.lineTo(x, height - BOTTOM_MARGIN);
-      ctx.fillText(`${tick}`, x, height - BASELINE_PX.axis);
+      // The events of a tick are spread between its line and the next tick.
+      ctx.fillText(`${tick}`, xOf(tick + 0.5, content), height - BASELINE_PX.axis);
     }
     ctx.stroke();
   }
@@ -280,7 +281,6 @@ export class DiagramPainter {
     const { log } = content.branch.playback;
     ctx.strokeStyle = this.#palette.getColor('ink');
     ctx.lineWidth = 2.4;
-    ctx.beginPath();
     const { storyEvents, selectedSendEvent } = content;
     for (const eventIndex of selectedSendEvent === undefined
       ? storyEvents
@@ -289,10 +289,14 @@ export class DiagramPainter {
       const isVisible = tick <= content.view.to && tick >= content.view.from - HIGHLIGHT_LOOKBACK_TICKS;
       if (log.kind[eventIndex] !== SENT || !isVisible) continue;
       const [x1, y1, x2, y2] = lineOf(eventIndex, content);
+      if (x2 < LEFT_MARGIN) continue;
+      ctx.setLineDash(drawnFamilyOf(log, eventIndex) === LOST ? [4, 4] : []);
+      ctx.beginPath();
       ctx.moveTo(Math.max(LEFT_MARGIN, x1), y1);
-      ctx.lineTo(Math.max(LEFT_MARGIN, x2), y2);
+      ctx.lineTo(x2, y2);
+      ctx.stroke();
     }
-    ctx.stroke();
+    ctx.setLineDash([]);
   }
 
   #paintPlayhead(ctx: CanvasRenderingContext2D, content: DiagramContent): void {

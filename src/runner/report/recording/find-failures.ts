@@ -34,9 +34,11 @@ export function findFailures(run: PlayedRun): readonly Finding[] {
   const operationFailures = explainOperationFailures(run.trace, run.scenario.hosts.length, wording);
   const isExpected = ({ row: rowIndex }: Finding) =>
     rowIndex !== undefined && run.judged.rows[rowIndex]?.met === true;
+  const unexpected = [...violations.filter((violation) => !isExpected(violation)), ...findStateFailures(run)];
+  // An operation may fail rightly, and a student would take it for another bug.
+  if (run.scenario.protocol?.ownNode && unexpected.length > 0) return unexpected;
   return [
-    ...violations.filter((violation) => !isExpected(violation)),
-    ...findStateFailures(run),
+    ...unexpected,
     ...violations.filter(isExpected),
     ...operationFailures.map((failure) => toOperationFinding(run, failure)),
   ];

@@ -39,10 +39,10 @@ export function tellState(
   { key, member, tick = Infinity, choice }: Subject,
 ): StateStory | undefined {
   const { events, scenario } = recording;
-  const drafts =
-    key === undefined
-      ? draftMemberLines(events, member)
-      : [...draftRequestLines(events, key), ...draftCopyLines(recording, key)];
+  const isOfMember = key === undefined || member !== undefined;
+  const drafts = isOfMember
+    ? draftMemberLines(events, member)
+    : [...draftRequestLines(events, key), ...draftCopyLines(recording, key)];
   const [first] = drafts;
   if (first === undefined) return undefined;
   const faults = events.flatMap((event, eventIndex) => {
@@ -54,7 +54,7 @@ export function tellState(
   // Copies and members can flap until the end. The cause then lies near the last request or crash.
   const past = steps.filter((step) => step.tick <= tick);
   const cause = past.findLastIndex(
-    ({ eventIndex }) => events[eventIndex]?.kind === (key === undefined ? 'host-crashed' : 'requested'),
+    ({ eventIndex }) => events[eventIndex]?.kind === (isOfMember ? 'host-crashed' : 'requested'),
   );
   const start = Math.max(0, Math.min(steps.length - MAX_STEPS, cause - MAX_STEPS / 2));
   const lines = steps.slice(start, start + MAX_STEPS);
@@ -62,7 +62,7 @@ export function tellState(
     (line) =>
       line.tick <= tick && (line.weight !== 'slight' || events[line.eventIndex]?.kind === 'host-crashed'),
   );
-  const subject = key === undefined ? `the member n${member}` : formatKey(key);
+  const subject = isOfMember ? `the member n${member}` : formatKey(key);
   const part =
     lines.length < steps.length
       ? `, in steps ${start + 1} to ${start + lines.length} of ${steps.length}`
