@@ -44,6 +44,7 @@ import { checkExactReplicas } from '../../store/checks/exact-replicas.ts';
 import { checkExpiry } from '../../store/checks/expiry.ts';
 import { checkFencedLock } from '../../store/checks/fenced-lock.ts';
 import { checkIdempotency } from '../../store/checks/idempotency.ts';
+import { listEventsWithPages } from '../../store/checks/listed-reads.ts';
 import { checkMinimalMovement } from '../../store/checks/minimal-movement.ts';
 import { checkNoFabricatedRecord } from '../../store/checks/no-fabricated-record.ts';
 import { checkNoResurrection } from '../../store/checks/no-resurrection.ts';
@@ -179,7 +180,7 @@ export const CHECKER_FUNCTIONS: Readonly<Record<CheckerName, (run: CheckerInput)
     return checkFinalBalances(checkBankTotal(calls, total), calls, INITIAL_BALANCE);
   },
   'fenced-lock': ({ trace, scenario }) => checkFencedLock(trace, collectCalls(trace, scenario)),
-  register: checkRegister,
+  register: (run) => checkRegister(run, listEventsWithPages(run.trace, run.scenario.workload)),
   ...createWorkloadCheckers(),
 };
 

@@ -15,8 +15,7 @@ import { broken, mergeVerdicts, undecided, vacuous } from '../../check/verdict.t
 import { FIRST_PROBE_ID } from '../../sim/scenario/workload.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import type { CheckerInput } from './checker-input.ts';
-import type { ClientHistory } from './client-history.ts';
-import { listHistoriesWithPages } from './listed-reads.ts';
+import { ClientHistory, chooseHistoryModel } from './client-history.ts';
 
 /**
  * The models that each consistency level guarantees for a key, as long as membership is stable and a majority
@@ -40,13 +39,16 @@ const STRONGEST_MODEL_BUDGET: Budget = { steps: 2_000_000, words: 1 << 22 };
 /**
  * Checks the history of each key against the models that the expectation names. `holds` and `broken` refer to
  * linearizability, and `promised` to whatever the operations' consistency levels guarantee.
+ * @param eventsWithPages for each key, its operations together with the pages of listings that count as its reads
  */
-export function checkRegister(run: CheckerInput): Judgement {
+export function checkRegister(run: CheckerInput, eventsWithPages: Iterable<readonly RareEvent[]>): Judgement {
   const judgement = checkHistory(run);
   // `convergent` judges only the final reads.
   if (judgement.verdict.kind === 'broken' || run.wanted === 'convergent') return judgement;
   let doubt: Judgement | undefined;
-  for (const clients of listHistoriesWithPages(run)) {
+  for (const events of eventsWithPages) {
+    const clients = new ClientHistory(chooseHistoryModel(run.scenario));
+    for (const event of events) clients.add(event);
     const { verdict } = checkHistory({ ...run, clients });
     const withPages = { verdict, seen: 'with listed keys and values counted as reads' };
     if (verdict.kind === 'broken') return withPages;

@@ -7,7 +7,7 @@ import type { Selection } from '../../base/model/watch-event.ts';
 import type { ClockMessage } from './clock/clock-message.ts';
 import type { MembershipMessage } from './membership/membership-message.ts';
 import type { OwnershipMessage } from './ownership/ownership-message.ts';
-import type { ReadLimitMessage } from './replication/read-limits.ts';
+import type { ReadLimitMessage } from './replication/read-limit-message.ts';
 import type { TargetIncarnations } from './replication/target-incarnations.ts';
 
 /**
@@ -46,7 +46,7 @@ export type SingleMessage =
   | MembershipMessage
   | OwnershipMessage
   | RequestMessage
-  | ReadLimitMessage
+  | ReadLimitMessage<ValueRequest>
   | WatchMessage
   | CacheMessage
   | ClockMessage

@@ -6,12 +6,11 @@ import type { SingleMessage, ValueRequest } from '../../node/message.ts';
 import { REQUEST_MESSAGES } from './requests.ts';
 import { WATCH_AND_CACHE_MESSAGES } from './watch-and-cache.ts';
 
-const { fetch, prepare } = REQUEST_MESSAGES;
-const { borrow } = WATCH_AND_CACHE_MESSAGES;
+const READS = { ...REQUEST_MESSAGES, ...WATCH_AND_CACHE_MESSAGES };
 const read = unionByIndex<ValueRequest>({
-  fetch: fetch.fields,
-  prepare: prepare.fields,
-  borrow: borrow.fields,
+  fetch: READS.fetch.fields,
+  prepare: READS.prepare.fields,
+  borrow: READS.borrow.fields,
 });
 
 /** Wire codes, fields and trace texts for the messages of `ReadLimits`. */
@@ -20,7 +19,7 @@ export const READ_LIMIT_MESSAGES = {
     code: 61,
     fields: { request, maxCharacters: uint, read },
     format: ({ read, maxCharacters }) =>
-      `${formatByTable<ValueRequest, 'kind', []>({ fetch, prepare, borrow }, read)}, up to ${maxCharacters} characters`,
+      `${formatByTable<ValueRequest, 'kind', []>(READS, read)}, up to ${maxCharacters} characters`,
   },
   oversized: {
     code: 62,

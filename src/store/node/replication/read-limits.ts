@@ -1,16 +1,6 @@
 import { ChurnMap } from '../../../base/lib/churn-map.ts';
 import type { RequestId } from '../../../base/model/ids.ts';
-import type { Message, ValueRequest } from '../message.ts';
-
-/** Nodes up to 0.9.0 cannot read these messages. */
-export type ReadLimitMessage =
-  | {
-      readonly kind: 'limited';
-      readonly request: RequestId;
-      readonly maxCharacters: number;
-      readonly read: ValueRequest;
-    }
-  | { readonly kind: 'oversized'; readonly request: RequestId; readonly characters: number };
+import type { Message } from '../message.ts';
 
 /**
  * The longest value that each open read has room for, so that a driver can read many keys at once in bounded memory.

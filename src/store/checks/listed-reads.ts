@@ -1,22 +1,28 @@
 import type { Key } from '../../base/model/ids.ts';
-import type { OperationResult } from '../../base/model/operation.ts';
+import type { Level, Operation, OperationResult } from '../../base/model/operation.ts';
 import { addToList } from '../../check/collections.ts';
 import type { IndexedEvent } from '../../check/trace/trace-index.ts';
-import { withLevel } from '../../sim/clients/draw-operation.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
-import { collectPages, isWithin } from '../../store/checks/complete-listings.ts';
-import type { CheckerInput } from './checker-input.ts';
-import { ClientHistory, chooseHistoryModel } from './client-history.ts';
+import { collectPages, isWithin } from './complete-listings.ts';
+import type { StoreTrace } from './store-trace.ts';
 
 const NOT_FOUND: OperationResult = { kind: 'failed', reason: 'not-found' };
 
+interface ListingWorkload {
+  readonly lists?: unknown;
+  readonly level?: Level | undefined;
+  readonly timeoutTicks: number;
+}
+
 /**
- * Yields a history for each key, in which a page counts as a read if it shows the key's value or leaves the key out.
+ * Yields the events of each key, in which a page counts as a read if it shows the key's value or leaves the key out.
  * A server gets the other values of a page by normal reads. One history cannot hold all keys of a page, because the
  * operations of a client must not overlap.
  */
-export function* listHistoriesWithPages({ scenario, trace }: CheckerInput): Iterable<ClientHistory> {
-  const { workload } = scenario;
+export function* listEventsWithPages(
+  trace: StoreTrace,
+  workload: ListingWorkload | undefined,
+): Iterable<readonly RareEvent[]> {
   if (workload?.lists === undefined) return;
   // A client does not see a page that arrives after its timeout.
   const pages = collectPages(trace).filter(
@@ -28,7 +34,7 @@ export function* listHistoriesWithPages({ scenario, trace }: CheckerInput): Iter
       for (const one of [...requested, ...replied, ...gaveUp])
         addToList(eventsByKey, event.operation.key, one);
   for (const [key, events] of eventsByKey) {
-    const operation = withLevel(workload, { kind: 'read', key });
+    const operation: Operation = { kind: 'read', key, ...(workload.level && { level: workload.level }) };
     for (const page of pages) {
       const { requested, reply, keys } = page;
       const value = reply.event.records?.find((record) => record.key === key)?.value;
@@ -43,8 +49,6 @@ export function* listHistoriesWithPages({ scenario, trace }: CheckerInput): Iter
         { ...reply, event: { kind: 'replied', tick: reply.event.tick, node, request, outcome } },
       );
     }
-    const history = new ClientHistory(chooseHistoryModel(scenario));
-    for (const { event } of events.sort((a, b) => a.position - b.position)) history.add(event);
-    yield history;
+    yield events.sort((a, b) => a.position - b.position).map(({ event }) => event);
   }
 }
