@@ -128,15 +128,19 @@ export const NODE_ROUTES: Readonly<Record<string, Route<NodeContext>>> = {
     summary:
       'Make a node hand over its keys, leave the ring and exit; `?dead=true` removes it without a handover',
     parameters: [
-      queryParameter('dead', { type: 'boolean' }, 'the node is permanently lost, so skip its handover'),
+      queryParameter(
+        'dead',
+        { type: 'boolean', const: true },
+        'the node is permanently lost, so skip its handover',
+      ),
       queryParameter(
         'force',
-        { type: 'boolean' },
+        { type: 'boolean', const: true },
         'with `dead`: accept losing records that only lost nodes had',
       ),
       queryParameter(
         'permanent',
-        { type: 'boolean' },
+        { type: 'boolean', const: true },
         'the node keeps running outside the ring, and stays out after a restart',
       ),
     ],
