@@ -142,7 +142,9 @@ test('explain follows a member that is never removed', async (t) => {
 test('if the ring keeps a crashed node, explain shows that the member was removed', async (t) => {
   const reference = readFileSync(join(testcases, 'reference-node/reference-node.ts'), 'utf8');
   const { run } = prepare(t, {
-    'a.yaml': scenario('faults: [{ at: 30, crash: n3 }], end: 400, checkState: true'),
+    'a.yaml': scenario(
+      'faults: [{ at: 20, operation: { read: k } }, { at: 30, crash: n3 }], end: 400, checkState: true',
+    ),
     'node.ts': reference.replace(/(removed\(member\);)\s*this\.onChange.*/, '$1'),
   });
   t.regex((await run('explain a.yaml --protocol node.ts')).stdout, /node 3 is down.*node\.removed\(3\)/s);
