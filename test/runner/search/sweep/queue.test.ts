@@ -80,12 +80,21 @@ withRedis('the results of an interrupted sweep can be fetched from its queue, ea
   const stopper = new AbortController();
   const lost = await connect(t, redis.url);
   const { stop } = startQueueWorker(t, await connect(t, redis.url));
-  const first = await sweepScripted([SCRIPT], {
+  let doneCount = 0;
+  const interrupted = sweepScripted([SCRIPT], {
     to: 200,
     executor: queueExecutor(lost, [SCRIPT], 'sweep-a'),
     stop: stopper.signal,
-    onDone: (done) => void (done >= 40 && stopper.abort()),
+    onDone: (done) => {
+      doneCount = done;
+    },
   });
+  // An interruption discards the waiting batches, so it leaves a result only if a worker has begun one.
+  const queue = lost.openQueue('sweep-a');
+  while (doneCount < 200 && (doneCount === 0 || (await queue.getActiveCount()) === 0)) await pause(1);
+  stopper.abort();
+  const first = await interrupted;
+  await queue.close();
   t.is(first.summary.ended, 'stopped');
   await stop();
   const broker = await connect(t, redis.url);
