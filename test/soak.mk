@@ -29,6 +29,8 @@ soak-corpus: $(soaking)
 	@$(call soak-tests,20m,corpus/scenarios)
 soak-crash-points: $(soaking)
 	@$(bin)/ava --verbose --timeout=60m dist/test/corpus/crash-points.soak.js
+soak-dropped-syncs: $(soaking)
+	@$(call soak-tests,20m --verbose,corpus/engines/dropped-syncs)
 soak-raft: $(soaking)
 	@$(call soak-tests,60m,corpus/raft/searches)
 soak-grade: $(soaking)
