@@ -34,6 +34,7 @@ const GUARDS = {
   'src/sim/nemesis/': [FAULTS, CELLS, PINNED],
   'src/sim/scenario/rounds/': [FAULTS, CELLS, PINNED],
   'src/sim/kernel/disk/': [filesUnder('test/sim/kernel/disk').filter((file) => file.endsWith('.test.ts'))],
+  'src/store/own/': [list('store/own', 'end-state.slow')],
 };
 
 export function listGuards(file: string): readonly (readonly string[])[] {

@@ -135,6 +135,16 @@ test('each named state is one that the seed can draw, and keeps the order within
   for (const state of states) t.true(listOutcomes(changes).includes(state));
 });
 
+test('a named state keeps no write to another file than that of the newest write', (t) => {
+  const changes = [{ ...write(0, 5), inode: 2 }, write(4000, 200)];
+  for (const state of ['newest', 'torn'])
+    t.deepEqual(
+      listSurvivors(changes, state, changes[1]).map(({ change }) => change.inode),
+      [1],
+      state,
+    );
+});
+
 test('a torn write loses only its last block, and the seed can draw that too', (t) => {
   for (const [length, kept] of [
     [96, '0+4000'],
@@ -154,4 +164,10 @@ test('the draw is skipped only if the named states are all of its outcomes', (t)
   for (const changes of [[], [resize], [write(0, 5)]])
     t.is(listDistinctForms(changes, new Set()).length, listOutcomes(changes).length);
   t.deepEqual(listDistinctForms([write(4000, 200)], new Set()), ['lost', 'newest', 'drawn']);
+});
+
+test('several small changes get a draw, since they have more outcomes than named states', (t) => {
+  const changes = [write(0, 5), write(4096, 5)];
+  t.deepEqual(listDistinctForms(changes, new Set()), ['lost', 'newest', 'drawn']);
+  t.deepEqual(listOutcomes(changes), ['', '0+5', '0+5 4096+5', '4096+5']);
 });
