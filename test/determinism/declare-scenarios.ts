@@ -9,9 +9,12 @@ import { judgeRun } from '../../src/runner/run/judge-run.ts';
 import { type Need, needs, TRACER } from '../needs.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 
-/** Those of real databases run in `test/systems/servers`. */
+/**
+ * Those of real databases run in `test/systems/servers`. Whether git passes depends on its version, so only its guide
+ * runs it, without faults.
+ */
 const scenarios = findTestcases([join(repositoryRoot, 'testcases')], ['.yaml', '.yml']).filter(
-  (file) => !testcaseName(file).startsWith('databases/'),
+  (file) => !testcaseName(file).startsWith('databases/') && testcaseName(file) !== 'embedded/git',
 );
 
 export function declareScenarios({ withPrograms }: { readonly withPrograms: boolean }): void {

@@ -13,6 +13,7 @@ export const testcases: ReadonlyMap<string, string> = new Map(
         '!../../../testcases/protocols/**',
         '!../../../testcases/programs/**',
         '!../../../testcases/services/**',
+        '!../../../testcases/embedded/**',
       ],
       { query: '?raw', import: 'default', eager: true },
     ),
