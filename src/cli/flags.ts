@@ -63,10 +63,10 @@ export const snapshotFlag = {
 } as const;
 
 /** `command-line.ts` applies this flag too. */
-export const coverageFlag = switchFlag('report the code of services that never ran');
+export const coverageFlag = switchFlag('report service code that never ran');
 
-export const lossFlag = textFlag('share of messages to lose in a .conf, like 0.1');
-export const protocolFlag = textFlag('file of your own node, in place of the store');
+export const lossFlag = textFlag('message loss rate for a .conf file, such as 0.1');
+export const protocolFlag = textFlag('file with your own node implementation');
 export const setFlag = textFlag('change a setting of the store: NAME=VALUE');
 
 /** The default for `--out`, the output folder of runs. */

@@ -5,8 +5,8 @@ import { type Command, type CommandGroup, getCommandName } from './flags.ts';
 /** The width of all help pages. */
 export const HELP_COLUMNS = 80;
 
-export const EXIT_STATUS_HELP = `Exit status: 0 all claims hold, 1 one does not, 2 undecided, 3 bad input,
-64 bad usage, 70 a bug in Orrery.
+export const EXIT_STATUS_HELP = `Exit status: 0 passed, 1 failed, 2 undecided, 3 bad input, 64 bad usage,
+70 a bug in Orrery.
 `;
 
 /** Matches a name of the program with which no line of the first page wraps. Only ASCII has a known width. */

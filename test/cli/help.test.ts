@@ -13,9 +13,6 @@ const LINES = 50;
 const ODD_START =
   /^(a|an|the|of|to|in|on|at|by|with|without|for|from|until|where|what|whose|which|who|how|so|as|and|or|if|no|not|only|also|it|its|this|that|each|every|all|any|nothing|nobody)\b/i;
 
-/** Commands whose flags are not yet described in this way. */
-const EXEMPT = ['check', 'grade'];
-
 const STORE_COMMANDS =
   'cluster serve get put delete list watch shell txn lock locks bench status nodes ring health add-node remove-node snapshot restore torture'.split(
     ' ',
@@ -65,12 +62,18 @@ test('the help of every command fits a terminal of 80 columns', async (t) => {
 
 test('the help of every flag begins with a noun or a verb, and does not touch its type', async (t) => {
   for (const name of await listCommands()) {
-    if (EXEMPT.includes(name)) continue;
     const help = await readHelp(name);
     const flags = [...help.matchAll(/^ {2,6}(?:-\w, )?(--[\w-]+|\w+) {2,}(\S.*)$/gm)];
     t.true(flags.length > 2, name);
     for (const [, flag, meaning = ''] of flags) t.notRegex(meaning, ODD_START, `${name} ${flag}`);
     t.notRegex(help, /[^\s]\[(string|boolean|array)\]/, name);
+  }
+});
+
+test('the command line of an example is not wrapped, so that it can be copied', async (t) => {
+  for (const name of await listCommands()) {
+    const [, examples = ''] = /\nExamples:\n((?:.+\n)+)/.exec(await readHelp(name)) ?? [];
+    t.regex(examples, /^( {2}\.\/Application .*\n {6}\S.*\n)*$/, name);
   }
 });
 

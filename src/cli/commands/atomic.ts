@@ -9,7 +9,7 @@ const HOUR_MS = 3_600_000;
 
 export const txnCommand = defineCommand({
   command: 'txn [json]',
-  describe: 'check, read and write several keys at one moment',
+  describe: 'check, read and write several keys atomically',
   builder: (parser) =>
     declareNodeAddressFlags(parser)
       .positional('json', { type: 'string', describe: 'transaction; by default from standard input' })
@@ -28,7 +28,7 @@ export const txnCommand = defineCommand({
 
 export const lockCommand = defineCommand({
   command: 'lock <name> [args..]',
-  describe: 'run a command while holding a lock, and stop it if that is lost',
+  describe: 'run a command while holding a lock; stop it if the lock is lost',
   builder: (parser) =>
     declareNodeAddressFlags(parser)
       .positional('name', { type: 'string', demandOption: true, describe: 'name of the lock' })
@@ -37,7 +37,7 @@ export const lockCommand = defineCommand({
         array: true,
         describe: 'command, after --; it gets ORRERY_LOCK_TOKEN',
       })
-      .option('ttl', textFlagWithDefault('time that the lock outlives a holder that dies', '10s'))
+      .option('ttl', textFlagWithDefault('time after which the lock of a dead holder expires', '10s'))
       .option('wait', textFlag('time to wait for the lock, such as 30s, or 0', 'without limit'))
       .option('holder', textFlag('name that others see', 'host and process ID'))
       .option('value', textFlag('value that others see, as JSON or plain text'))

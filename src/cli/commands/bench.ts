@@ -21,7 +21,7 @@ export const benchCommand = defineCommand({
       .option('txn-keys', textFlagWithDefault('keys that each transaction writes', '2'))
       .option('json', switchFlag('print the results as JSON'))
       .epilogue(
-        formatExamples(['bench --mix read=9,txn=1 --clients 50', 'mostly reads, and some transactions']),
+        formatExamples(['bench --mix read=9,txn=1 --clients 50', 'send mostly reads, and some transactions']),
       ),
   run: async ({ clients, time, mix, level, keys, valueBytes, txnKeys, json, ...flags }) => {
     const { parseMix, runBench } = await import('../client/bench.ts');

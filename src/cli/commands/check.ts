@@ -4,7 +4,7 @@ import { badUsage, withinLimits } from '../../base/os/user-error.ts';
 import type { ModelName } from '../../check/judge-model.ts';
 import { ISOLATION_LEVELS } from '../../check/models/isolation.ts';
 import { STANDARD_INPUT } from '../arguments.ts';
-import { defineCommand, switchFlag, textFlag } from '../flags.ts';
+import { defineCommand, formatExamples, switchFlag, textFlag } from '../flags.ts';
 import { parseConsistencyModels } from '../parse-levels.ts';
 
 /** Repeats `modelNames`, so that `--help` need not load the checkers. A test keeps the two in sync. */
@@ -58,7 +58,7 @@ export const checkCommand = defineCommand({
         describe: 'kind of object that was tested; guessed from the operations if not given',
       })
       .option('initial', textFlag('value before the first write; for registers, nothing or 0 if not given'))
-      .option('initial-from-reads', switchFlag('start each register with what its first read found'))
+      .option('initial-from-reads', switchFlag("take each register's initial value from its first read"))
       .option('absent', {
         type: 'string',
         describe: 'value that a get returns for a missing key, such as ""',
@@ -66,7 +66,7 @@ export const checkCommand = defineCommand({
       .option('sort-by-time', switchFlag('order events by their times instead of their lines'))
       .option('independent', {
         type: 'boolean',
-        describe: 'values are [key, value] pairs; detected from the calls if not given',
+        describe: 'treat values as [key, value] pairs; detected from the calls if not given',
       })
       .option('strict-cas', {
         type: 'boolean',
@@ -80,7 +80,7 @@ export const checkCommand = defineCommand({
         requiresArg: true,
         describe: 'isolation level of transactions; strict-serializable if not given',
       })
-      .option('consistency-models', textFlag('isolation levels as a list with commas, as in Elle'))
+      .option('consistency-models', textFlag('comma-separated isolation levels, as in Elle'))
       .conflicts('isolation', 'consistency-models')
       .option('merge', {
         type: 'boolean',
@@ -88,15 +88,19 @@ export const checkCommand = defineCommand({
       })
       .option('report', textFlag('write an HTML report with a diagram to this file'))
       .option('json', switchFlag('print JSON'))
-      .example('$0 check history.edn', 'check a Jepsen history')
-      .example('$0 check store/etcd/latest --report check.html', 'the same, with a diagram')
-      .example('$0 check histories --json', 'check every history in a folder')
+      .epilogue(
+        formatExamples(
+          ['check history.edn', 'check a Jepsen history'],
+          ['check store/etcd/latest --report check.html', 'check the latest Jepsen run, and draw a diagram'],
+          ['check histories --json', 'check every history in a folder'],
+        ),
+      )
       .epilogue(
         [
           'Formats: JSON (one object per line, or a list), EDN, Jepsen logs and history.txt, CSV. An event:',
           '  {"type":"invoke","process":0,"f":"write","key":"x","value":1}',
           'type is invoke, ok, fail or info. docs/reference/histories.md has examples of all formats and models.',
-          'Exit status: 0 correct, 1 incorrect, 2 undecided, 3 no history, 64 bad usage.',
+          'Exit status: 0 passed, 1 failed, 2 undecided, 3 not a history, 64 bad usage.',
         ].join('\n'),
       ),
   run: async ({ history = [], initial, absent, report, consistencyModels, ...flags }) => {

@@ -99,8 +99,8 @@ export const listCommand = defineCommand({
   builder: (parser) =>
     declareLevelFlags(parser)
       .option('prefix', textFlag('prefix of the keys to list'))
-      .option('start', textFlag('list no key below this one'))
-      .option('end', textFlag('list only keys below this one'))
+      .option('start', textFlag('first key of the range, inclusive'))
+      .option('end', textFlag('end of the range, exclusive'))
       .option('reverse', { type: 'boolean', describe: 'list in descending order' })
       .option('limit', textFlag('maximum number of keys', 'all'))
       .option('values', { type: 'boolean', describe: 'print the values too' })
@@ -135,7 +135,7 @@ export const watchCommand = defineCommand({
       })
       .option('prefix', textFlag('prefix of the keys to watch'))
       .option('after', textFlag('position printed by --json to resume from, or "now" to skip current values'))
-      .option('wait', switchFlag('wait while no node serves, and then resume'))
+      .option('wait', switchFlag('wait while no node is available, and then resume'))
       .conflicts('key', 'prefix'),
   run: async ({ key, prefix = '', after, wait, json = false, ...flags }) => {
     const { createClient } = await import('../client/request.ts');

@@ -1,4 +1,4 @@
-import { defineCommand, textFlag } from '../flags.ts';
+import { defineCommand, formatExamples, textFlag } from '../flags.ts';
 
 /** The `examples` command: lists or copies the bundled testcases. */
 export const examplesCommand = defineCommand({
@@ -13,9 +13,13 @@ export const examplesCommand = defineCommand({
         describe: 'examples, or folders of them',
       })
       .option('copy', textFlag('folder to copy them to'))
-      .example('$0 examples museum', 'list the examples of a folder')
-      .example('$0 examples protocols --copy .', 'copy them for editing')
-      .example('$0 examples guide/services --copy .', "copy a tutorial's files"),
+      .epilogue(
+        formatExamples(
+          ['examples museum', 'list the examples of a folder'],
+          ['examples protocols --copy .', 'copy them for editing'],
+          ['examples guide/services --copy .', "copy a tutorial's files"],
+        ),
+      ),
   run: async ({ names, copy: destinationFolder }) => {
     const { listOrCopyExamples } = await import('../examples/examples.ts');
     return listOrCopyExamples({ names, destinationFolder });

@@ -36,7 +36,7 @@ export const explainCommand = defineCommand({
           'up to 200; for services and own nodes, 0',
         ),
       )
-      .option('time', textFlag('time limit for shrinking a run of services first, or 0', '10s'))
+      .option('time', textFlag('services: time limit for shrinking the run first; 0 skips shrinking', '10s'))
       .option('report', textFlag('folder for report.html', 'folder of the run'))
       .option('snapshot', snapshotFlag)
       .epilogue(

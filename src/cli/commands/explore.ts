@@ -26,21 +26,21 @@ function packetFlag(describe: string, name: keyof typeof PACKET_DEFAULTS) {
 
 export const exploreCommand = defineCommand({
   command: 'explore [testcase]',
-  describe: 'aim faults at each message of services, or at packets',
+  describe: 'search for failures by injecting faults at single messages',
   builder: (parser) =>
     parser
       .positional('testcase', { type: 'string', describe: 'scenario file' })
       .option('time', textFlagWithDefault('services: time limit, such as 90s or 10m', '5m'))
       .option('workers', textFlag('services: number of worker processes', 'one per core'))
-      .option('queue', textFlag('services: URL of Redis, to search on the machines that run worker'))
-      .option('near', textFlag('services: saved finding to look for first, after a fix'))
-      .option('ignore-status', switchFlag('services: a client may exit with any status after a fault'))
+      .option('queue', textFlag('services: Redis URL, to share the search among worker machines'))
+      .option('near', textFlag('services: saved finding to try to reproduce first, after a fix'))
+      .option('ignore-status', switchFlag('services: allow a client to exit with any status after a fault'))
       .option(
         'deviations',
         packetFlag('maximum number of lost, late or reordered packets per run', 'deviations'),
       )
       .option('late', packetFlag('maximum additional delay of a packet, in ticks', 'late'))
-      .option('from', packetFlag('first tick whose packets may deviate', 'from'))
+      .option('from', packetFlag('first tick at which packets may be lost, late or reordered', 'from'))
       .option('runs', textFlagWithDefault('maximum number of runs', '100000'))
       .option('seed', textFlag('random seed for all other choices', 'seed of the testcase'))
       .option('out', textFlagWithDefault('folder for the testcase and files of a failing run', DEFAULT_OUT))
@@ -51,7 +51,7 @@ export const exploreCommand = defineCommand({
       .option('junit', textFlag('services: file for a JUnit XML report'))
       .epilogue(
         formatExamples(
-          ['explore orrery.yaml', 'break each kind of message of the services in turn'],
+          ['explore orrery.yaml', 'inject a fault at each kind of message in turn'],
           ['explore cluster.yaml', 'with swarm.rounds: aim faults at elections and other rare moments'],
           ['explore lock.yaml', 'try all runs with at most two packets out of order'],
           ['explore lock.yaml --deviations 3 --late 20', 'try three, each at most 20 ticks late'],

@@ -3,7 +3,7 @@ import { parseSeed } from '../parse-number.ts';
 
 export const flowCommand = defineCommand({
   command: 'flow [testcase]',
-  describe: "write flow.mjs, the requests for race, from an application's routes",
+  describe: "generate the requests for race from an application's routes",
   builder: (parser) =>
     parser
       .positional('testcase', {
@@ -11,18 +11,15 @@ export const flowCommand = defineCommand({
         default: 'orrery.yaml',
         describe: 'scenario that starts the application',
       })
-      .option(
-        'openapi',
-        textFlag('file of the description, or its path in the application', 'the usual places'),
-      )
+      .option('openapi', textFlag('OpenAPI file, or its URL path in the application', 'the usual places'))
       .option('from', textFlag('script with your own first requests, such as a login'))
       .option('url', textFlag('URL of the application in the simulation', 'that of the client'))
-      .option('account', textFlag('NAME:PASSWORD of a user that exists already'))
+      .option('account', textFlag('NAME:PASSWORD of an existing user'))
       .option('seed', textFlag('random seed', 'seed of the testcase'))
       .epilogue(
         formatExamples(
           ['flow', 'write flow.mjs beside orrery.yaml, unless it exists'],
-          ['flow --from start.sh', 'run this script, and go on with its users and IDs'],
+          ['flow --from start.sh', 'run this script first, and reuse its users and IDs'],
           ['flow --account admin@example.com:secret', 'also log in as this user'],
         ),
       ),

@@ -7,6 +7,7 @@ import {
   coverageFlag,
   DEFAULT_OUT,
   defineCommand,
+  formatExamples,
   protocolFlag,
   snapshotFlag,
   switchFlag,
@@ -25,43 +26,50 @@ const DEFAULT_SEEDS = '100';
  */
 export const gradeCommand = defineCommand({
   command: 'grade [testcases..]',
-  describe: 'tell what a store survives, or grade classic testcases',
+  describe: 'report which faults a store survives, or grade classic testcases',
   builder: (parser) =>
     parser
       .positional('testcases', {
         type: 'string',
         array: true,
-        describe: 'scenarios of stores, *.conf files, or folders; the bundled *.conf if not given',
+        describe: 'store scenarios, *.conf files, or folders; the bundled *.conf if not given',
       })
+      .option('rows', textFlag('stores: comma-separated row names, or "promised"', 'all rows'))
       .option(
         'seeds',
         textFlag(
-          'range of seeds like 1..1000, or a count; the default applies only to classic testcases',
+          'seed range such as 1..1000, or a count; the default applies only to classic testcases',
           `"${DEFAULT_SEEDS}"`,
         ),
       )
-      .option('protocol', protocolFlag)
-      .option('time', textFlag('stores: time for each, unless --seeds is given', 'the whole table, or 1m'))
-      .option('rows', textFlag('stores: names of rows, separated by commas, or promised', 'all rows'))
+      .option('from', textFlag('first seed, if --seeds is a count; 1 if not given'))
+      .option(
+        'time',
+        textFlag('stores: time limit per scenario, unless --seeds is given', 'the whole table, or 1m'),
+      )
       .option('fail-fast', switchFlag('stores: stop at the first broken promise that is not accepted'))
-      .option('workers', textFlag('stores: number of worker processes', 'one per core'))
-      .option('queue', textFlag('stores: URL of Redis, to grade on the machines that run worker'))
-      .option('snapshot', snapshotFlag)
-      .option('coverage', { ...coverageFlag, default: true })
       .option('accepted', acceptedFlag)
-      .option('from', textFlag('first seed, if --seeds is a number; 1 if not given'))
-      .option('out', textFlagWithDefault('folder for the files of failing runs', DEFAULT_OUT))
+      .option('workers', textFlag('stores: number of worker processes', 'one per core'))
+      .option('queue', textFlag('stores: Redis URL, to share the runs among worker machines'))
+      .option('coverage', { ...coverageFlag, default: true })
+      .option('snapshot', snapshotFlag)
+      .option('out', textFlagWithDefault('output folder for failing runs', DEFAULT_OUT))
       .option('json', switchFlag('print JSON'))
-      .option('log', textFlag('grade this dbg.log, or all logs below a folder, and run nothing'))
-      .option('as', textFlag('with --log: testcase of the log, if its path and records do not show it'))
-      .option('nodes', textFlag('with --log: number of nodes in the assignment; 10 if not given'))
-      .option('csv', switchFlag('stores, --log or --protocol: print a table for spreadsheets'))
-      .option('strict', switchFlag('with --log: give all or no points for each criterion'))
-      .example('$0 grade orrery.yaml', 'tell what a store survives')
-      .example('$0 grade', 'grade the classic testcases under 100 seeds each')
-      .example('$0 grade testcases/read.conf --seeds 1..1000', 'grade one testcase under more seeds')
-      .example('$0 grade --log dbg.log --as read', 'grade a log that another program wrote')
-      .example('$0 grade --log class --csv', 'grade the logs of a class'),
+      .option('csv', switchFlag('print CSV; for stores, --log or --protocol'))
+      .option('protocol', protocolFlag)
+      .option('log', textFlag('grade this dbg.log, or all logs in a folder, without running anything'))
+      .option('as', textFlag('logs: testcase that the log comes from; detected if not given'))
+      .option('nodes', textFlag('logs: number of nodes in the assignment; 10 if not given'))
+      .option('strict', switchFlag('logs: give no partial credit'))
+      .epilogue(
+        formatExamples(
+          ['grade orrery.yaml', 'report which faults a store survives'],
+          ['grade', 'grade the classic testcases under 100 seeds each'],
+          ['grade testcases/read.conf --seeds 1..1000', 'grade one testcase under more seeds'],
+          ['grade --log dbg.log --as read', 'grade a log that another program wrote'],
+          ['grade --log class --csv', 'grade the logs of a class'],
+        ),
+      ),
   run: async ({ testcases = [], seeds, from, out, json, csv, color, ...flags }) => {
     const { log, as, nodes, strict, time, rows, workers, queue, accepted, 'fail-fast': failsFast } = flags;
     const protocol = parseProtocolFlag(flags.protocol);

@@ -11,7 +11,7 @@ export const healthCommand = defineCommand({
         textFlag('listen address of the node; also read from ORRERY_LISTEN', '127.0.0.1:5001'),
       )
       .option('config', textFlag('YAML or JSON file with node settings; also read from ORRERY_CONFIG'))
-      .option('ready', { type: 'boolean', describe: 'check also that it can serve requests' })
+      .option('ready', { type: 'boolean', describe: 'check that the node can also serve requests' })
       .epilogue(
         formatExamples(['health --listen 0.0.0.0:5001', 'exit with 0 if the node is healthy, else 1']),
       ),

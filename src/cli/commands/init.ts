@@ -6,11 +6,11 @@ export const initCommand = defineCommand({
   describe: 'write a scenario for the project in this folder, and start it',
   builder: (parser) =>
     parser
-      .option('continue', switchFlag('keep orrery.yaml, and do the steps that are left'))
+      .option('continue', switchFlag('keep orrery.yaml, and run the remaining steps'))
       .epilogue(
         formatExamples(
           ['init', 'write orrery.yaml, unless it exists'],
-          ['init --continue', 'go on after you have edited the marked line'],
+          ['init --continue', 'continue after you have edited the marked line'],
         ),
       ),
   run: async (flags) => {

@@ -29,7 +29,7 @@ export const maelstromCommand = defineCommand({
       .option('bin', textFlag('program that runs a node'))
       .option(
         'node-count',
-        textFlag('number of nodes, from n0 on; overrides --nodes', `"${DEFAULT_NODE_COUNT}"`),
+        textFlag('number of nodes, named n0, n1 and so on; overrides --nodes', `"${DEFAULT_NODE_COUNT}"`),
       )
       .option('nodes', textFlag('names of the nodes, such as n1,n2,n3'))
       .option('time-limit', textFlagWithDefault('seconds in which clients send requests', '60'))
@@ -46,10 +46,10 @@ export const maelstromCommand = defineCommand({
         ...textFlagWithDefault('neighbours, for broadcast', 'grid'),
         choices: TOPOLOGIES,
       })
-      .option('availability', textFlag('share of requests that must succeed: 0 to 1, or "total" for all'))
+      .option('availability', textFlag('fraction of requests that must succeed: 0 to 1, or "total" for all'))
       .option(
         'consistency-models',
-        textFlagWithDefault('isolation levels of transactions, with commas', 'strict-serializable'),
+        textFlagWithDefault('comma-separated isolation levels of transactions', 'strict-serializable'),
       )
       .option('key-count', textFlagWithDefault('number of keys that transactions use at a time', '10'))
       .option('max-txn-length', textFlagWithDefault('maximum number of steps in a transaction', '4'))
@@ -57,7 +57,7 @@ export const maelstromCommand = defineCommand({
       .option('test-count', textFlagWithDefault('number of runs, each with the next seed', '1'))
       .option('seed', textFlagWithDefault('random seed of the first run', '1'))
       .option('out', textFlagWithDefault('folder for the files of each run', DEFAULT_OUT))
-      .option('port', textFlagWithDefault('port of serve on 127.0.0.1; 0: any free port', '0'))
+      .option('port', textFlagWithDefault('port for serve on 127.0.0.1; 0: any free port', '0'))
       .option('log-stderr', switchFlag('print what nodes write to stderr'))
       // Maelstrom logs sends and receipts separately. The trace has both, so either flag turns it on.
       .option('log-net-send', switchFlag('write each message to trace.ndjson'))

@@ -8,7 +8,7 @@ const MAX_SEEDS = 1_000_000;
  */
 export const mutantsCommand = defineCommand({
   command: 'mutants [names..]',
-  describe: 'put bugs into the core, and see whether the checkers find them',
+  describe: 'inject bugs into the store, and see whether the checkers find them',
   builder: (parser) =>
     parser
       .positional('names', {
@@ -20,7 +20,7 @@ export const mutantsCommand = defineCommand({
         'seeds',
         textFlagWithDefault('number of seeds to try before a mutant counts as escaped', '1000'),
       )
-      .option('sound', switchFlag('test the unchanged core only'))
+      .option('sound', switchFlag('test only the unchanged store'))
       .option('shrink', switchFlag('shrink each failure, and print how long it took'))
       .option('json', switchFlag('print JSON'))
       .option('markdown', switchFlag('print the page test/mutants/reported.md'))

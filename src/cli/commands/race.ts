@@ -15,30 +15,30 @@ import { parseSeed, parseWorkerCount } from '../parse-number.ts';
 
 export const raceCommand = defineCommand({
   command: 'race [testcase]',
-  describe: 'find races and crash bugs in an application, with no assertion',
+  describe: 'find races and crash bugs in an application, without assertions',
   builder: (parser) =>
     parser
       .positional('testcase', {
         type: 'string',
         default: 'orrery.yaml',
-        describe: 'scenario whose client plays a flow of requests',
+        describe: 'scenario whose client sends the requests to test',
       })
       .option('quick', switchFlag('try only the likeliest schedules, as for CI'))
       .option('thorough', switchFlag('try repeated requests and unrelated pairs too'))
       .option('time', textFlagWithDefault('time limit, such as 90s, 10m or 8h', '10m'))
       .option('workers', textFlag('number of worker processes', 'one per core'))
-      .option('queue', textFlag('URL of Redis, to search on the machines that run worker'))
+      .option('queue', textFlag('Redis URL, to share the search among worker machines'))
       .option('accepted', acceptedFlag)
       .option('seed', textFlag('random seed', 'seed of the testcase'))
       .option('out', textFlagWithDefault('folder for the results, in race/', DEFAULT_OUT))
       .option('snapshot', snapshotFlag)
       .option('json', switchFlag('print JSON'))
       .option('junit', textFlag('file for a JUnit XML report'))
-      .option('sarif', textFlag('file for a SARIF report, which puts findings at their lines'))
+      .option('sarif', textFlag('file for a SARIF report, with the source line of each finding'))
       .epilogue(
         formatExamples(
-          ['race orrery.yaml', 'race the requests of the flow, and cut them off'],
-          ['race --quick --junit race.xml', 'a shorter search, for CI'],
+          ['race orrery.yaml', 'overlap the requests of the flow, and interrupt them with crashes'],
+          ['race --quick --junit race.xml', 'run a shorter search, for CI'],
         ),
       ),
   run: async ({ testcase, quick, thorough, time, workers, seed, out, ...flags }) => {

@@ -33,15 +33,15 @@ export const replayCommand = defineCommand({
       .option('node', textFlag('show only this node or host, such as n3 or shop1, and its final state'))
       .option('kind', textFlag('kinds of events or messages to show, such as sent,dropped,gossip'))
       .option('key', textFlag('show only the events of this key'))
-      .option('step', textFlag('services: numbered step of the failure, in place of --until'))
-      .option('checker', textFlag('checker whose steps are meant', 'the first that fails'))
+      .option('step', textFlag('services: stop at this step of the explanation, instead of --until'))
+      .option('checker', textFlag('checker whose explanation --step refers to', 'the first that fails'))
       .option('exec', textFlag('services: shell command to run on the host at that moment'))
-      .option('save', textFlag('services: folder for the files and cores of the host at that moment'))
+      .option('save', textFlag('services: folder for the files and core dumps of the host at that moment'))
       .epilogue(
         formatExamples(
           ['replay testcases/read.conf --from 150 --until 152 --key 0FsU9', 'show one operation'],
           ['replay out/read/1 --node n3 --kind noted,host-crashed', 'show what happened to one node'],
-          ['replay orrery.yaml --until 4850 --node db2 --exec ls', 'look into a host'],
+          ['replay orrery.yaml --until 4850 --node db2 --exec ls', 'run a command on a host'],
           ['replay n3.1.rec --node n3', 'replay what a real node recorded'],
         ),
       ),

@@ -31,7 +31,7 @@ export const runCommand = defineCommand({
       .option('protocol', protocolFlag)
       .option('loss', lossFlag)
       .option('set', setFlag)
-      .option('out', textFlagWithDefault('folder to hold <testcase>/<seed>/', DEFAULT_OUT))
+      .option('out', textFlagWithDefault('output folder for <testcase>/<seed>/', DEFAULT_OUT))
       .option('quiet', switchFlag('print failures only'))
       .option('trace', switchFlag('write each event to trace.ndjson'))
       .option('report', switchFlag('write report.html for each run'))

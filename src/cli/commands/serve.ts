@@ -9,7 +9,7 @@ export const serveCommand = defineCommand({
     declareServeFlags(declareNodeFlags(parser))
       .epilogue(
         formatExamples(
-          ['serve --data n1 --replicas 3', 'begin a cluster on port 5001'],
+          ['serve --data n1 --replicas 3', 'start a cluster on port 5001'],
           ['serve --data n2 --listen 127.0.0.1:5002 \\\n    --join 127.0.0.1:5001', 'join it'],
         ),
       )

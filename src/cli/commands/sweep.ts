@@ -31,13 +31,16 @@ export const sweepCommand = defineCommand({
       })
       .option(
         'seeds',
-        textFlag('range of seeds like 1..1000, or a count', '1..1000, or unlimited with --time'),
+        textFlag('seed range such as 1..1000, or a count', '1..1000, or unlimited with --time'),
       )
       .option('workers', textFlag('number of worker processes', 'one per core'))
       .option('protocol', protocolFlag)
       .option('loss', lossFlag)
       .option('set', textFlag('compare values of a setting, nodes, loss or latency: NAME=VALUE,…'))
-      .option('queue', textFlag('URL of Redis, redis://host:6379, to share the work with other machines'))
+      .option(
+        'queue',
+        textFlag('Redis URL, such as redis://host:6379, to share the runs among worker machines'),
+      )
       .option('time', textFlag('time limit, such as 90s, 10m or 8h'))
       .option('patience', textFlagWithDefault('timeout of a single run', DEFAULT_RUN_TIMEOUT))
       .option('out', textFlagWithDefault('folder for the results, in sweep/<name>/', DEFAULT_OUT))
@@ -51,7 +54,7 @@ export const sweepCommand = defineCommand({
       .option('coverage', coverageFlag)
       .option('accepted', acceptedFlag)
       .option('json', switchFlag('print JSON'))
-      .option('csv', switchFlag('print the facts of the store as CSV'))
+      .option('csv', switchFlag('print the measurements of the store as CSV'))
       .option('junit', textFlag('file for a JUnit XML report'))
       .epilogue(
         formatExamples(

@@ -9,19 +9,19 @@ const DEFAULT_LEASE = '10s';
 /** The `worker` command: runs batches from a Redis queue, for a `sweep --queue` started elsewhere. */
 export const workerCommand = defineCommand({
   command: 'worker',
-  describe: 'work for a search that was started with --queue',
+  describe: 'run jobs for a search that was started with --queue',
   builder: (parser) =>
     parser
-      .option('queue', textFlag('URL of Redis: redis://host:6379'))
+      .option('queue', textFlag('Redis URL, such as redis://host:6379'))
       .option('workers', textFlag('number of worker processes', 'one per core'))
       .option(
         'lease',
-        textFlagWithDefault('reassign the batches of this machine if it is silent this long', DEFAULT_LEASE),
+        textFlagWithDefault('timeout after which a silent worker loses its jobs to others', DEFAULT_LEASE),
       )
       .epilogue(
         formatExamples(
-          ['worker --queue redis://10.0.0.5', 'run batches on all cores, until Ctrl-C'],
-          ['sweep testcases --seeds 1000000 --queue redis://10.0.0.5', 'start such a sweep'],
+          ['worker --queue redis://10.0.0.5', 'run jobs on all cores, until Ctrl-C'],
+          ['sweep testcases --seeds 1000000 --queue redis://10.0.0.5', 'start a sweep for the workers'],
         ),
       ),
   run: async ({ queue, workers, lease }) => {
