@@ -36,7 +36,7 @@ test('examples are listed with their titles', async (t) => {
   const { stdout } = await follow(['examples', 'clock'], temporaryFolder(t));
   t.true(stdout.includes('clock/a-clock-ahead-loses-no-write.yaml\n    A clock'));
   const all = await follow(['examples'], temporaryFolder(t));
-  t.true(all.stdout.startsWith('create.conf\n    create in a group of 10 nodes\n'));
+  t.true(all.stdout.startsWith('create.conf\n    quorum creates on 10 nodes\n'));
   const { length } = readdirSync(join(repositoryRoot, 'testcases/clock'));
   t.true(all.stdout.includes(`clock/\n    ${length} scenarios\n`));
 });

@@ -1,4 +1,4 @@
-import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
 import { application, filesIn, runApplication, runShell, temporaryFolder, testcases } from './application.ts';
@@ -12,7 +12,7 @@ test('a run prints its faults, points, digest, files and the command that reprod
   const { status, stdout, stderr } = runApplication([join(testcases, 'read.conf')], temporaryFolder(t));
   t.is(status, 0, stderr);
   t.is(stderr, '');
-  t.regex(stdout, /^read {2}read in a group of 10 nodes, seed 1\n/);
+  t.regex(stdout, /^read {2}quorum reads on 10 nodes, seed 1\n/);
   t.regex(stdout, /\n {2}tick 0–2 +start 10 nodes\n {2}tick 100 +create 100 keys: 100 ok\n/);
   t.regex(stdout, /\n {2}tick 150 +read \w{5} at node \d+: ok, value\d+ \(tick \d+\)\n/);
   t.regex(stdout, /\n {2}tick 175 +crash node \d+: TERTIARY of \w{5}\n/);
@@ -23,6 +23,15 @@ test('a run prints its faults, points, digest, files and the command that reprod
   t.regex(stdout, /\n {2}digest +[0-9a-f]{16} over \d+ events/);
   t.regex(stdout, /\n {2}files +out\/read\/1; dbg\.log, stats\.log and msgcount\.log also here\n/);
   t.regex(stdout, /\n {2}reproduce +\S*\/Application \S*read\.conf --seed 1\n$/);
+});
+
+test('a run prints labels, and result.json keeps the released title and criteria', (t) => {
+  const folder = temporaryFolder(t);
+  const { stdout } = runApplication([join(testcases, 'read.conf')], folder);
+  t.regex(stdout, / 9\/9 {2}a read fails when two of three replicas are down /);
+  const { title, points } = JSON.parse(readFileSync(join(folder, 'out/read/1/result.json'), 'utf8'));
+  t.is(title, 'read in a group of 10 nodes');
+  t.is(points.rows[2].claim, 'with two of three replicas failed a read fails, and says so once');
 });
 
 test('the command that a run prints reproduces it', (t) => {

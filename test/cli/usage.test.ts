@@ -35,7 +35,7 @@ test('a closed output changes neither exit status nor files', (t) => {
   const folder = temporaryFolder(t);
   const many = Array.from({ length: 3 }, () => join(testcases, 'read.conf')).join(' ');
   const output = runShell(`{ "$APPLICATION" ${many} 2>err; echo $? >status; } | head -n 1`, folder);
-  t.is(output, 'read  read in a group of 10 nodes, seed 1\n');
+  t.is(output, 'read  quorum reads on 10 nodes, seed 1\n');
   const files = filesIn(folder);
   t.is(files['status'], '0\n');
   t.is(files['err'], '');

@@ -121,7 +121,7 @@ export async function writeFlow(
         : `the running application${source === ROUTES_FILE ? '' : ` and of ${source}`}`;
     process.once('SIGINT', stop).on('SIGTERM', stop);
     if (source !== '')
-      out.line(`Trying the ${formatCount(description.operations.length, 'operation')} of ${origin}.`);
+      out.line(`Trying ${formatCount(description.operations.length, 'operation')} of ${origin}.`);
     out.lines(description.warnings.map((warning) => `  warning: ${sanitize(warning)}`));
     const generated = await generateFlow(server, description, {
       account,
@@ -137,7 +137,7 @@ export async function writeFlow(
       out.line(`The flow reads secrets from variables, so its client needs envFile: [${envFile.join(', ')}]`);
     if (routes !== undefined) {
       write(join(folder, ROUTES_FILE), formatRoutesFile(routes), 'w');
-      out.line(`Wrote ${join(folder, ROUTES_FILE)}, from which race knows the routes.`);
+      out.line(`Wrote ${join(folder, ROUTES_FILE)}, which lists the routes for race.`);
     }
     const nextSteps = save(
       file,

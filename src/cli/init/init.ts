@@ -112,7 +112,7 @@ function initProject({
       : explainStart(toText(draft), start);
   writeScenario(draft.text);
   printScenario(draft.text);
-  out.lines(['Its start:', ...start.lines.map((line) => `  ${line}`), '']);
+  out.lines(['Start-up:', ...start.lines.map((line) => `  ${line}`), '']);
   if (!seemsApplication)
     out.line(
       `If this is a node of a replicated store, give it hosts: 3 and its peers, replace clients with workload: TODO, and run ${formatContinue()}`,

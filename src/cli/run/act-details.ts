@@ -30,13 +30,13 @@ function describeCrashTarget(
 ): string | undefined {
   for (const act of acts) {
     if (act.kind !== 'crash' || act.at !== tick) continue;
-    if (act.hosts.kind === 'bystander') return `the first idle one that is no replica of ${act.hosts.key}`;
+    if (act.hosts.kind === 'bystander') return `not a replica of ${act.hosts.key}`;
     if (act.hosts.kind === 'replicas')
       return formatSelector({ ...act.hosts, ranks: act.hosts.ranks.toSorted((a, b) => a - b) });
     if (act.hosts.kind !== 'numbers') return formatSelector(act.hosts);
     // In a graded (classic) testcase, the numbers were not written by the user but drawn from the seed.
     if (act.hosts.numbers.includes(hostNumber(node, hosts.length)))
-      return grading === undefined ? undefined : 'drawn by the seed';
+      return grading === undefined ? undefined : 'chosen at random';
   }
   return undefined;
 }

@@ -20,6 +20,7 @@ import type { JudgedRow } from '../../runner/run/judge.ts';
 import type { ScenarioResult } from '../../runner/run/result.ts';
 import { getLastOperationTick } from '../../sim/clients/clients.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { formatClassicTitle, withLabels } from '../../store/course/labels.ts';
 
 /** A finished run and its output folder. */
 export interface FinishedRun {
@@ -44,11 +45,11 @@ export interface RunFormatter {
 }
 
 const classicFormatter: RunFormatter = {
-  formatHead: (testcase, { title, seed, remarks }, paint) =>
-    formatClassicHeader({ testcase, title, seed, remarks }, paint),
+  formatHead: (testcase, scenario, paint) =>
+    formatClassicHeader({ ...scenario, testcase, title: formatClassicTitle(scenario) }, paint),
 
   formatResult({ result, folder, copiedLogs, command }, paint) {
-    const points = must(result.points, 'points');
+    const points = withLabels(must(result.points, 'points'));
     return formatClassicResult({ ...result, points }, { logs: copiedLogs, folder, command }, paint);
   },
 
@@ -79,7 +80,7 @@ const scenarioFormatter: RunFormatter = {
     };
     const failed = result.rows.flatMap(({ checker, met, witness }) => (witness && !met ? [checker] : []));
     return formatScenarioResult(
-      result,
+      result.points ? { ...result, points: withLabels(result.points) } : result,
       clientLoad,
       {
         files: formatFiles(folder, copiedLogs),
