@@ -70,10 +70,10 @@ test('the help of every flag begins with a noun or a verb, and does not touch it
   }
 });
 
-test('the command line of an example is not wrapped, so that it can be copied', async (t) => {
+test('an example can be copied: its line is broken only after a backslash', async (t) => {
   for (const name of await listCommands()) {
-    const [, examples = ''] = /\nExamples:\n((?:.+\n)+)/.exec(await readHelp(name)) ?? [];
-    t.regex(examples, /^( {2}\.\/Application .*\n {6}\S.*\n)*$/, name);
+    const [, examples = ''] = /\nExamples:\n((?: .+\n)+)/.exec(await readHelp(name)) ?? [];
+    t.regex(examples.replaceAll('\\\n', ''), /^( {2}\.\/Application .*\n {6}\S.*\n)*$/, name);
   }
 });
 

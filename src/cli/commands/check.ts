@@ -80,7 +80,7 @@ export const checkCommand = defineCommand({
         requiresArg: true,
         describe: 'isolation level of transactions; strict-serializable if not given',
       })
-      .option('consistency-models', textFlag('comma-separated isolation levels, as in Elle'))
+      .option('consistency-models', textFlag('isolation levels as in Elle, separated by commas'))
       .conflicts('isolation', 'consistency-models')
       .option('merge', {
         type: 'boolean',
@@ -97,7 +97,7 @@ export const checkCommand = defineCommand({
       )
       .epilogue(
         [
-          'Formats: JSON (one object per line, or a list), EDN, Jepsen logs and history.txt, CSV. An event:',
+          '\nFormats: JSON (one object per line, or a list), EDN, Jepsen logs and history.txt, CSV. An event:',
           '  {"type":"invoke","process":0,"f":"write","key":"x","value":1}',
           'type is invoke, ok, fail or info. docs/reference/histories.md has examples of all formats and models.',
           'Exit status: 0 passed, 1 failed, 2 undecided, 3 not a history, 64 bad usage.',
