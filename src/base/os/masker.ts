@@ -12,6 +12,8 @@ export const URL_PASSWORD = /(:\/\/[^\s/:@]*:)([^\s/]+)(?=@)/g;
 /** The first group of each is what precedes the secret. A code for a colour ends the secret. */
 const PATTERNS: readonly RegExp[] = [
   URL_PASSWORD,
+  // The same in a text that was cut before the `@`. Digits alone are a port.
+  /(:\/\/[^\s/:@]*:)(?!\d*…)[^\s/@…]+(?=…)/g,
   // `"password":"x"`, also inside a JSON string, and `password = 'x'`.
   new RegExp(
     String.raw`((?:${PASSWORD}|authorization)(?:\\?["'])?\s*(?:=>?|:)\s*(\\?["'\x60]))(?:(?!\2|${KEY_TAG})(?:\\.|[^\\\n\x1b]))+`,
