@@ -18,6 +18,8 @@ export type DiskFact =
           /** One Latin-1 character per byte. */
           readonly bytes: string;
           readonly isShort?: boolean | undefined;
+          /** Set for a write through a mapping, which was made at some time up to this one. */
+          readonly isMapped?: boolean | undefined;
           readonly oldSize?: number | undefined;
         }
       | { readonly kind: 'resize'; readonly size: number }
@@ -45,13 +47,17 @@ export interface DroppedFile {
   readonly byteCount: number;
   /** The last change of its name or size, if that is undone. */
   readonly undone: keyof typeof UNDONE_WORDS | undefined;
+  /** The position of that change among all that the host has undone, from 1. */
+  readonly undoneRank?: number | undefined;
   readonly cause?: LossCause | undefined;
 }
 
 /** The losses that a reader may take for a fault of the model. */
 const LOSS_CAUSES = {
   zeros: 'keeps a new size with zeros at its end, as observed on ext4 after an unsynced append',
-  hole: 'has zeros before a later append that survived, which Linux allows, but ext4 and XFS were not seen to do',
+  hole: 'has zeros before a later append that survived, as observed on ext4 and XFS only when the last page was forced out first',
+  replacing:
+    'replaced another file before it was synced, so the loss depends on the file system: in one measurement ext4 kept the new contents, and XFS and Btrfs left an empty file',
   'outside-range':
     'was synced only in another range, which leaves the rest unsynced, as observed on ext4 and XFS',
   'data-only': 'had only its data synced, which leaves a change of its name unsynced, as observed on ext4',
@@ -66,8 +72,17 @@ export function formatLossCause({ path, cause }: DroppedFile): string {
   return cause === undefined ? '' : `; ${path} ${LOSS_CAUSES[cause]}`;
 }
 
+/** An experiment: at one power failure, these files are kept as if they had just been synced. */
+export interface Rescue {
+  readonly tick: number;
+  readonly files: readonly { readonly host: number; readonly path: string }[];
+  /** Whether only the changes of their names and sizes are kept, and none of their writes. */
+  readonly isOfNames: boolean;
+}
+
 export interface DiskObserver {
   record(event: DiskEvent): void;
+  readonly rescue?: Rescue | undefined;
   /** While this is false, it only hears of power failures, and so costs nothing. */
   readonly followsChanges: boolean;
   /** Whether it hears of a write through a mapping twice: soon after it, and when the disk model finds it. */

@@ -61,7 +61,8 @@ export class MappedFile {
         if (length <= 0 || page.compare(old, 0, length, 0, length) === 0) return [];
         this.#pages.set(offset, Buffer.concat([page.subarray(0, length)], BLOCK_BYTES));
         const oldBytes = old.subarray(0, length);
-        return [{ kind: 'write', inode, offset, length, oldSize, oldBytes, fillsHole: old === EMPTY_PAGE }];
+        const fillsHole = old === EMPTY_PAGE;
+        return [{ kind: 'write', inode, offset, length, oldSize, oldBytes, fillsHole, isMapped: true }];
       });
   }
 }

@@ -17,6 +17,8 @@ export interface Write extends ByteRange {
   readonly fillsHole?: boolean;
   /** Whether a full disk has refused the rest of the call. */
   readonly isShort?: boolean;
+  /** Whether it went through a mapping, and was found only later. */
+  readonly isMapped?: boolean;
 }
 
 /** The size of a block, and of a page of the cache. */
@@ -50,6 +52,8 @@ export type Change =
       readonly inode: InodeId;
       readonly folder: InodeId;
       readonly toFolder: InodeId;
+      /** Set if the new name led to another file. */
+      readonly replaced?: unknown;
     };
 
 /** Whether a change alters this file or folder. A change of a name alters the file and its folders. */

@@ -1,6 +1,6 @@
-/** Tells the observer of a run what the page cache does. It changes nothing in the run. */
+/** Tells the observer of a run what the page cache does. Only a rescue changes the run. */
 
-import type { DiskFact, DiskObserver, LossCause } from '../../trace/disk-event.ts';
+import type { DiskFact, DiskObserver, DroppedFile, LossCause } from '../../trace/disk-event.ts';
 import type { Machine } from '../machine.ts';
 import { type ByteRange, type Change, type InodeId, isAppend, mergeRanges, type Write } from './change.ts';
 import { getList, type Survivor } from './survivors.ts';
@@ -46,6 +46,17 @@ export class DiskReporter<C extends Change> {
     this.#observer.onRefusal?.({ host: this.#machine.host, file });
   }
 
+  /** Returns those of the unsynced changes that the observer wants to survive the power failure. */
+  listRescued(unsynced: readonly C[]): readonly C[] {
+    const { tick, files = [], isOfNames } = this.#observer.rescue ?? {};
+    if (tick !== this.#machine.now) return [];
+    const byPath = this.#groupByPath(unsynced);
+    const named = files.flatMap(({ host, path }) => (host === this.#machine.host && byPath.get(path)) || []);
+    if (isOfNames) return named.filter(({ kind }) => kind !== 'write');
+    const inodes = new Set(named.map(({ inode }) => inode));
+    return unsynced.filter(({ inode }) => inodes.has(inode));
+  }
+
   /** @param causes has each change that is not durable, in order */
   reportPowerFailure(causes: ReadonlyMap<C, LossCause | undefined>, survivors: readonly Survivor<C>[]): void {
     const unsynced = [...causes.keys()];
@@ -57,31 +68,40 @@ export class DiskReporter<C extends Change> {
       const isLost = !kept || (change.kind === 'write' && countBytes(kept) < change.length);
       return isLost ? causes.get(change) : undefined;
     };
-    const byPath = new Map<string, C[]>();
-    for (const change of unsynced)
-      if (change.kind !== 'attributes') getList(byPath, this.#files.getPath(change)).push(change);
-    const files = [...byPath].map(([path, changes]) => ({
+    const undone = unsynced.filter((change) => change.kind !== 'write' && !survived.has(change));
+    const ranks = new Map(undone.map((change, index) => [change, index + 1]));
+    const files = [...this.#groupByPath(unsynced)].map(([path, changes]) => ({
       path,
       byteCount: countBytes(
         changes.flatMap((change) =>
           change.kind === 'write' ? subtract(change, survived.get(change) ?? []) : [],
         ),
       ),
-      undone: changes
-        .flatMap((change: Change) => (change.kind === 'write' || survived.has(change) ? [] : [change.kind]))
-        .at(-1),
+      undone: nameUndone(changes.filter((change) => ranks.has(change))),
+      undoneRank: changes.map((change) => ranks.get(change)).findLast(Boolean),
       cause: changes.map(findCause).find(Boolean) ?? findZeros(changes, survived),
     }));
     this.#record({
       kind: 'power-failure',
       dropped: files.filter(({ byteCount, undone }) => byteCount > 0 || undone),
-      undone: unsynced.flatMap((change) =>
-        change.kind === 'write' || survived.has(change) ? [] : (this.#numbers.get(change) ?? []),
-      ),
+      undone: undone.flatMap((change) => this.#numbers.get(change) ?? []),
       kept: [...survived].flatMap(([write, ranges]) =>
         ranges.map((range) => ({ change: this.#numbers.get(write) ?? 0, ...range })),
       ),
     });
+  }
+
+  /** A file that was renamed counts under its last name. */
+  #groupByPath(changes: readonly C[]): ReadonlyMap<string, readonly C[]> {
+    const named = changes.flatMap((change) =>
+      change.kind === 'attributes' ? [] : { change, path: this.#files.getPath(change) },
+    );
+    const renamed = new Map(
+      named.flatMap(({ change, path }) => (change.kind === 'rename' ? [[change.inode, path]] : [])),
+    );
+    const byPath = new Map<string, C[]>();
+    for (const { change, path } of named) getList(byPath, renamed.get(change.inode) ?? path).push(change);
+    return byPath;
   }
 
   #describe(change: C): DiskFact | undefined {
@@ -94,8 +114,8 @@ export class DiskReporter<C extends Change> {
     switch (change.kind) {
       case 'write': {
         const bytes = this.#files.readBytes(change as C & Write);
-        const { offset, isShort, oldSize } = change;
-        return { kind: 'write', ...locate(), offset, bytes, isShort, oldSize };
+        const { offset, isShort, isMapped, oldSize } = change;
+        return { kind: 'write', ...locate(), offset, bytes, isShort, isMapped, oldSize };
       }
       case 'resize':
         return { kind: 'resize', ...locate(), size: change.size };
@@ -112,6 +132,12 @@ export class DiskReporter<C extends Change> {
   #record(fact: DiskFact): void {
     this.#observer.record({ ...fact, tick: this.#machine.now, host: this.#machine.host });
   }
+}
+
+/** A file that is about to be renamed may have its later name already, so a lost rename says more than a creation. */
+function nameUndone(changes: readonly Change[]): DroppedFile['undone'] {
+  const kinds = changes.flatMap(({ kind }) => (kind === 'write' ? [] : kind));
+  return kinds.at(-1) === 'create' && kinds.includes('rename') ? 'rename' : kinds.at(-1);
 }
 
 /** Finds where the lost appends to one file read as zeros, since the file reaches beyond them. */

@@ -15,7 +15,14 @@ import {
 } from './change.ts';
 import type { DiskLog } from './disk-log.ts';
 import type { DiskReporter } from './disk-reporter.ts';
-import { chooseSurvivors, getList, listDistinctForms, listSurvivors, type Survivor } from './survivors.ts';
+import {
+  chooseSurvivors,
+  getList,
+  listDistinctForms,
+  listSurvivors,
+  listSynced,
+  type Survivor,
+} from './survivors.ts';
 
 /** Whoever holds the bytes of a host's files. Both methods return entries for the disk's log, if it keeps any. */
 export interface ByteHolder<C extends Change> {
@@ -49,6 +56,8 @@ interface Numbered<C> {
   stored?: readonly ByteRange[];
   /** Why a sync of its file has not made it durable. */
   cause?: LossCause;
+  /** The rename by which the file of a write has replaced another one, before the write was synced. */
+  rename?: C;
 }
 
 /**
@@ -107,15 +116,21 @@ export class PageCache<C extends Change> {
     const chosen = unsynced
       ? listSurvivors(changes, unsynced, unsynced === 'newest' ? joinAppends([...inherited], newest) : newest)
       : chooseSurvivors(changes, dice, this.#disk, journaled);
-    const byChange = new Map(chosen.map((survivor) => [survivor.change, survivor]));
     const all = [pending, ...this.#dropped].flat().sort((a, b) => a.number - b.number);
+    const rescued = listSynced(inOrder(all), new Set(this.#reporter?.listRescued(inOrder(all))));
+    const byChange = new Map([...chosen, ...rescued].map((survivor) => [survivor.change, survivor]));
     const survivors = all.flatMap(({ change, stored }) => {
       const survivor = byChange.get(change);
       return stored
         ? { change, ranges: mergeRanges([...stored, ...(survivor?.ranges ?? [])]) }
         : (survivor ?? []);
     });
-    this.#reporter?.reportPowerFailure(new Map(all.map(({ change, cause }) => [change, cause])), survivors);
+    const lost = new Set(all.flatMap(({ change }) => (byChange.has(change) ? [] : [change])));
+    const causes = all.map(
+      ({ change, cause, rename }) =>
+        [change, cause ?? (rename && !lost.has(rename) ? 'replacing' : undefined)] as const,
+    );
+    this.#reporter?.reportPowerFailure(new Map(causes), survivors);
     return survivors;
   }
 
@@ -125,6 +140,8 @@ export class PageCache<C extends Change> {
       report?.();
       this.#changeCount += 1;
       if (change.kind === 'rename') this.#machine.monitor?.onRename(this.#machine.host);
+      if (change.kind === 'rename' && change.replaced)
+        for (const entry of this.#writes.get(change.inode) ?? []) entry.rename = change;
       const isWrite = change.kind === 'write';
       (isWrite ? getList(this.#writes, change.inode) : this.#metadata).push({
         number: this.#changeCount,
@@ -278,7 +295,7 @@ export class PageCache<C extends Change> {
   }
 }
 
-/** An append survives with those of a killed process before it, since ext4 and XFS were not seen to leave a hole there. */
+/** An append survives with those of a killed process before it, since ext4 and XFS write back a file's pages in order unless they are forced. */
 function joinAppends(inherited: readonly Change[], newest: Write | undefined): Write | undefined {
   const first = inherited.find(
     (one): one is Write => one.kind === 'write' && one.inode === newest?.inode && isAppend(one),

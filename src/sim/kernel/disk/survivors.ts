@@ -102,6 +102,18 @@ export function listSurvivors<C extends Change>(
   });
 }
 
+/** Returns what a sync of the chosen changes would make durable: those, and the metadata before the last of them. */
+export function listSynced<C extends Change>(
+  changes: readonly C[],
+  chosen: ReadonlySet<C>,
+): readonly Survivor<C>[] {
+  const lastIndex = changes.findLastIndex((change) => change.kind !== 'write' && chosen.has(change));
+  return changes.flatMap((change, index): Survivor<C>[] => {
+    if (change.kind !== 'write') return index <= lastIndex ? [{ change }] : [];
+    return chosen.has(change) ? [{ change, ranges: [{ offset: change.offset, length: change.length }] }] : [];
+  });
+}
+
 function dropLastBlock({ offset, length }: ByteRange): ByteRange {
   return { offset, length: Math.max(0, roundUpToBlock(offset + length) - BLOCK_BYTES - offset) };
 }

@@ -69,6 +69,7 @@ export class MappingWatch {
           path,
           offset,
           bytes,
+          isMapped: true,
         });
       }
     }

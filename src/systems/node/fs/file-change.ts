@@ -12,7 +12,12 @@ export interface Place {
 type MetadataEdit =
   | ({ readonly kind: 'create'; readonly type: 'file' | 'folder'; readonly mode: number } & Place)
   | ({ readonly kind: 'link' | 'unlink' } & Place)
-  | ({ readonly kind: 'rename'; readonly toFolder: InodeId; readonly toName: string } & Place)
+  | ({
+      readonly kind: 'rename';
+      readonly toFolder: InodeId;
+      readonly toName: string;
+      readonly replaced?: true;
+    } & Place)
   | { readonly kind: 'resize'; readonly size: number }
   | { readonly kind: 'attributes'; readonly attributes: Partial<Attributes> };
 

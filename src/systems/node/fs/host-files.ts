@@ -145,7 +145,13 @@ export class HostFiles {
       if (existing.names.length > 0) throw new FileSystemError('ENOTEMPTY');
     } else if (existing !== undefined && node instanceof Folder) throw new FileSystemError('ENOTDIR');
     const { folder: toFolder, name: toName } = this.#findPlace(to);
-    this.#change(node.id, { kind: 'rename', ...this.#findPlace(path), toFolder, toName });
+    this.#change(node.id, {
+      kind: 'rename',
+      ...this.#findPlace(path),
+      toFolder,
+      toName,
+      ...(existing && { replaced: true }),
+    });
   }
 
   setAttributes(node: TreeNode, attributes: Partial<Attributes>): void {
