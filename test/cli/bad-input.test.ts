@@ -198,7 +198,7 @@ test('a run succeeds even if its logs cannot be copied to the working directory'
   t.is(status, 0);
   t.regex(stderr, /^cannot copy dbg\.log to the working directory: .*; see out\/create\/1\n$/);
   t.regex(stdout, /\n {2}passed: 3\/3 points\n/);
-  t.regex(stdout, /\n {2}files +out\/create\/1; stats\.log and msgcount\.log also here\n/);
+  t.regex(stdout, /\n {2}files +out\/create\/1; copies in this folder: stats\.log and msgcount\.log\n/);
   t.true(existsSync(join(folder, 'out/create/1/result.json')));
 });
 

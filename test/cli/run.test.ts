@@ -21,7 +21,10 @@ test('a run prints its faults, points, digest, files and the command that reprod
   t.is(stdout.match(/\n {2}✓ +\d+\/\d+ /g)?.length, 6);
   t.regex(stdout, /\n {2}passed: 40\/40 points\n/);
   t.regex(stdout, /\n {2}digest +[0-9a-f]{16} over \d+ events/);
-  t.regex(stdout, /\n {2}files +out\/read\/1; dbg\.log, stats\.log and msgcount\.log also here\n/);
+  t.regex(
+    stdout,
+    /\n {2}files +out\/read\/1; copies in this folder: dbg\.log, stats\.log and msgcount\.log\n/,
+  );
   t.regex(stdout, /\n {2}reproduce +\S*\/Application \S*read\.conf --seed 1\n$/);
 });
 

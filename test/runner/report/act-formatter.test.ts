@@ -90,7 +90,7 @@ test('many requests share a line that names the ones that failed', (t) => {
   const answers = [0, 1, 2].map((request) => replied(6, request, ok));
   const failed = replied(7, 3, { kind: 'failed', reason: 'not-found' });
   t.deepEqual(format([...requests, ...answers, failed]).all, [
-    '  tick 5     delete 4 keys: 3 ok, 1 not: d failed (not-found)',
+    '  tick 5     delete 4 keys: 3 ok, 1 not found',
   ]);
 });
 
@@ -107,7 +107,7 @@ test('changes of loss, and faults that were skipped, are printed', (t) => {
   const skipped = { kind: 'act-skipped', tick: 70, act: 'fail nodes', reason: 'nobody is left' };
   t.deepEqual(format([loss, calm, skipped]).during, [
     '  tick 50    lose 10% of all messages',
-    '  tick 60    no message is lost any more',
+    '  tick 60    message loss ends',
     '  tick 70    skipped: fail nodes, because nobody is left',
   ]);
 });

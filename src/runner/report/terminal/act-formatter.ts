@@ -253,7 +253,7 @@ export class ActFormatter {
 }
 
 function formatLoss({ numerator, denominator }: Ratio): string {
-  if (numerator === 0) return 'no message is lost any more';
+  if (numerator === 0) return 'message loss ends';
   return numerator === denominator
     ? 'lose every message'
     : `lose ${(numerator * 100) / denominator}% of all messages`;

@@ -95,5 +95,5 @@ export function formatHeadline(testcase: string, title: string, seed: number, pa
 
 /** @param logs those that were copied to the working directory */
 export function formatFiles(folder: string, logs: readonly string[]): string {
-  return logs.length === 0 ? folder : `${folder}; ${joinWithAnd(logs)} also here`;
+  return logs.length === 0 ? folder : `${folder}; copies in this folder: ${joinWithAnd(logs)}`;
 }
