@@ -151,6 +151,24 @@ test('a secret that a colour divides is masked in what a program prints and thro
   t.notRegex(printed + Object.values(filesIn(join(folder, 'out'))), /hush|\[31m/);
 });
 
+test('the lines that explain quotes keep their secrets masked, even where a line is cut', (t) => {
+  const talk = `for (const length of [0, 150]) console.log('x'.repeat(length), process.env.A);`;
+  const folder = writeProject(t, {
+    'a.yaml': ROUNDS.replace('port:', 'envFile: .env, port:'),
+    'store.js': STORE + talk,
+    '.env': 'A=hush-7q2Lw9-Zk3vB8xQ',
+  });
+  const { stdout } = runApplication(['explain', 'a.yaml', '--time', '0'], folder);
+  t.regex(stdout, /\| +\*\*\*.*\| x+ \*\*\*…/s);
+  t.notRegex(stdout, /hush/);
+});
+
+test('the password of a URL is masked where a quoted line is cut within it', (t) => {
+  const talk = `console.log('x'.repeat(135), 'redis://admin:hunter2hunter2hunter2@db');`;
+  const folder = writeProject(t, { 'a.yaml': ROUNDS, 'store.js': STORE + talk });
+  t.regex(runApplication(['explain', 'a.yaml', '--time', '0'], folder).stdout, /admin:\*\*\*…/);
+});
+
 test('grade recognizes a single log by its records', (t) => {
   const folder = writeProject(t, { 'mine.conf': 'MAX_NNB: 10\nCRUD_TEST: READ\n' });
   runApplication(['mine.conf'], folder);

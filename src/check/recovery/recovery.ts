@@ -53,12 +53,20 @@ function findDownHost(run: RecoveredRun): Finding {
   if (down === undefined) return undefined;
   const events = chooseLastLines(trace.lastOutput.get(down) ?? []);
   const lines = events.length === 0 ? '' : `; the last lines of ${wording.name(down)} follow`;
-  const why = `${wording.names(ended.event.down)} did not start again ${nameTime(run)}${lines}`;
+  const why = `${wording.names(ended.event.down)} did not start again and stay up ${nameTime(run)}${lines}`;
   // With the cause of only the first host, accepting that would hide the failures of the others.
   const logs = ended.event.down.map((node) => trace.lastOutput.get(node) ?? []);
   const causes = findBothCauses((find) => logs.flatMap((log) => findCauseInLog(log, find)));
   const quote = [...new Set(logs.map(quoteCauseInLog))].join('; ');
-  return broken({ kind: 'a host does not start again', ...causes, quote, node: down, why, events });
+  return broken({
+    kind: 'a host does not start again',
+    summary: 'a host does not start again and stay up',
+    ...causes,
+    quote,
+    node: down,
+    why,
+    events,
+  });
 }
 
 /** Without a baseline, what has never worked is more likely a mistake in the scenario. */

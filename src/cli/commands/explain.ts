@@ -36,7 +36,10 @@ export const explainCommand = defineCommand({
           'up to 200; for services and own nodes, 0',
         ),
       )
-      .option('time', textFlag('services: time limit for shrinking the run first; 0 skips shrinking', '10s'))
+      .option(
+        'time',
+        textFlag('services: time limit for reruns, and for shrinking; 0 skips both', '2m and 10s'),
+      )
       .option('report', textFlag('folder for report.html', 'folder of the run'))
       .option('snapshot', snapshotFlag)
       .epilogue(
@@ -54,7 +57,8 @@ export const explainCommand = defineCommand({
       seed: seed === undefined ? undefined : parseSeed(seed),
       checker,
       futureCount: futures === undefined ? undefined : parseInteger(futures, '--futures', 0, MAX_FUTURES),
-      shrinkTimeMs: time === '0' || time === '0s' ? 0 : parseDuration(time ?? '10s', '--time'),
+      timeMs:
+        time === undefined ? undefined : time === '0' || time === '0s' ? 0 : parseDuration(time, '--time'),
       reportFolder: report,
       color,
     });

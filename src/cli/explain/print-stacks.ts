@@ -3,8 +3,7 @@ import { dirname, relative, resolve } from 'node:path';
 import { formatCount } from '../../base/lib/words.ts';
 import { maskText } from '../../base/os/secrets.ts';
 import { groupBy } from '../../check/collections.ts';
-import { isOfOneThread, type Stop } from '../../runner/explain/steps/line.ts';
-import type { Story } from '../../runner/explain/story.ts';
+import { isOfOneThread, type Stop, type StoryLine } from '../../runner/explain/steps/line.ts';
 import { readStacks, type Stack } from '../../runner/inspect/read-stacks.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { createWording } from '../../runner/run/create-wording.ts';
@@ -20,7 +19,13 @@ const LIBRARY_FRAME =
   /^(?:void )?(?:_|(?:runtime|syscall|internal|os|net|bufio|io|sync|time|fmt|log|java|jdk|sun)[./]|<?(?:std|core|alloc)::)|\((?:\.\.\/sysdeps|\.\/(?:nptl|libio|stdio-common)|\/rustc|library|\/usr\/include)\//;
 
 /** Prints the stacks at the decisive steps of a story. Each takes another run up to its step. */
-export function printStacks(file: string, scenario: Scenario, { lines }: Story, paint: Paint): void {
+export function printStacks(
+  file: string,
+  scenario: Scenario,
+  lines: readonly Pick<StoryLine, 'stops'>[],
+  paint: Paint,
+  getLabel = (index: number): string => `step ${index + 1}`,
+): void {
   const { name } = createWording(scenario);
   const printed = new Set<string>();
   let reason = 'docs/reference/failures.md#stacks lists the reasons';
@@ -43,11 +48,7 @@ export function printStacks(file: string, scenario: Scenario, { lines }: Story, 
         stop.role === 'hang' || stop.role === 'refusal'
           ? `the stacks of ${name(stop.host)}, which does not ${stop.role === 'hang' ? 'respond' : 'serve'}`
           : `the stack of ${name(stop.host)} at the ${stop.role}`;
-      out.lines([
-        '',
-        `  ${paint.strong(`step ${index + 1}`)}: ${title}`,
-        ...formatStacks(shown, stop, printed),
-      ]);
+      out.lines(['', `  ${paint.strong(getLabel(index))}: ${title}`, ...formatStacks(shown, stop, printed)]);
       for (const frames of shown) printed.add(`${frames}`);
     }
   if (printed.size > 0)

@@ -6,7 +6,7 @@ import type { GradeSearch } from '../../runner/drive/grade-search.ts';
 import { DEFAULT_TIME_MS, gradeStores } from '../../runner/drive/grade-search.ts';
 import { formatJson } from '../../runner/drive/result-files.ts';
 import type { NamedStore } from '../../runner/open/stores.ts';
-import { failsStore, listCauses, summarizeCause } from '../../runner/report/grade/causes.ts';
+import { describeReturn, failsStore, listCauses, summarizeCause } from '../../runner/report/grade/causes.ts';
 import { reportCrashPoints } from '../../runner/report/grade/crash-points.ts';
 import { createGrid, summarizeRow } from '../../runner/report/grade/grid.ts';
 import type { StoreTable } from '../../runner/report/grade/report.ts';
@@ -94,17 +94,12 @@ export async function printStoreGrades(
         untried.length > 0 ? `, after ${tried.length} of ${tried.length + untried.length} crash points` : '';
       const run = `run ${row.runs.length + row.repeats.length + 1}`;
       const own = row.needsShortRun ? 'plain restarts' : run + points;
-      const texts = {
-        own,
-        saved: `${run}, with saved faults`,
-        blame: 'looking for the decisive crash point',
-      };
-      showProgress(`${row.situation.title}: ${texts[work]}`);
+      showProgress(`${row.situation.title}: ${work === 'own' ? own : `${run}, with saved faults`}`);
     },
     onRun: (table, row) => {
-      for (const { first } of listCauses(table)) {
+      for (const { first, failures } of listCauses(table)) {
         const id = first.diagnosis?.id ?? first.key;
-        const news = `${first.seenBefore ? 'still there' : 'found'} in "${first.situation}": ${summarizeCause(first)}`;
+        const news = `${first.seenBefore ? `${describeReturn(failures)},` : 'found'} in "${first.situation}": ${summarizeCause(first)}`;
         if (first.seenBefore && !failsStore(first)) announceChange(`cause ${id}`, 'seen', news);
         if (!failsStore(first) || announced.has(id)) continue;
         const line = sanitize(`  ${news}`);
@@ -141,19 +136,27 @@ export async function printStoreGrades(
   return EXIT_BY_SEARCH_VERDICT[report.verdict];
 }
 
-/** Gives the command that checks the fix of the first bug. `--rows` cannot choose a mixed or aimed row. */
+/**
+ * Gives the command that checks the fix of the first bug or, after a pass, the promised rows that were left out.
+ * `--rows` cannot choose a mixed or aimed row.
+ */
 function formatCheck(
   table: StoreTable,
   { outFolder, accepted, firstSeed }: StoreGradeOptions,
 ): readonly string[] {
   const { first } = listCauses(table).find((cause) => failsStore(cause.first)) ?? {};
   const row = table.rows.find(({ title }) => title === first?.situation);
+  const left = table.leftOut?.flatMap(({ name, promised }) => (promised ? name : [])) ?? [];
+  const rows = first ? (!row?.mixes || row.name === OWN_ROUNDS) && row?.name : left.join();
   const words = [
     `${applicationCommand()} grade ${quotePath(table.file)} --fail-fast --seeds 1`,
     firstSeed !== undefined && firstSeed !== 1 && `--from ${firstSeed}`,
-    (!row?.mixes || row.name === OWN_ROUNDS) && `--rows ${row?.name}`,
+    rows && `--rows ${rows}`,
     outFolder !== DEFAULT_OUT && `--out ${quotePath(outFolder)}`,
     accepted && `--accepted ${quotePath(accepted)}`,
   ];
-  return first ? [sanitize(`  check a fix of (${first.number}): ${words.filter(Boolean).join(' ')}`)] : [];
+  const purpose = first ? `check a fix of (${first.number})` : 'check the other promised rows';
+  return first || (table.verdict === 'passed' && rows)
+    ? [sanitize(`  ${purpose}: ${words.filter(Boolean).join(' ')}`)]
+    : [];
 }

@@ -13,6 +13,7 @@ export function formatSaveCommand(file: string, seed: number, { lines, checker }
   const findNumber = (roles: readonly Stop['role'][]): number =>
     1 + lines.findIndex(({ stops }) => stops?.some(({ role }) => roles.includes(role)));
   const number =
+    1 + lines.findIndex(({ stops }) => stops?.some(({ isLead }) => isLead)) ||
     findNumber(['loss', 'exit', 'hang', 'refusal', 'receipt']) ||
     (checker !== 'acknowledged-writes' && findNumber(['read'])) ||
     findNumber(['acknowledgement']);

@@ -33,7 +33,8 @@ export function lookIntoHost(
 ): ExitStatus {
   const names = listHostNames(scenario);
   const stops = step?.stops ?? [];
-  const host = node ?? (stops.find(({ role }) => role) ?? stops[0])?.host ?? 0;
+  const host =
+    node ?? (stops.find(({ isLead }) => isLead) ?? stops.find(({ role }) => role) ?? stops[0])?.host ?? 0;
   const name = names[host - 1];
   if (name === undefined) throw badUsage(`name a host with --node; allowed: ${names.join(', ')}`);
   const stop = stops.find((one) => one.host === host) ?? {

@@ -1,12 +1,12 @@
 import { type Failure, identifyRow } from '../../runner/explain/identity/failures.ts';
 import { chooseRowToExplain, recordRun } from '../../runner/explain/recording.ts';
 import { explainFailure } from '../../runner/explain/story.ts';
-import { createOutputFilter } from '../../runner/explain/trail/choose-output.ts';
+import { createOutputFilter } from '../../runner/explain/trail/quote-hosts.ts';
 import { isOfCluster } from '../../runner/explain/trail/tell-cluster.ts';
 import { formatRunCommand } from '../../runner/open/run-command.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
-import { formatStory } from '../../runner/report/terminal/story.ts';
+import { formatEvidence, formatStory } from '../../runner/report/terminal/story.ts';
 import { createWording } from '../../runner/run/create-wording.ts';
 import type { JudgedRow, JudgedRun } from '../../runner/run/judge.ts';
 import { formatKey, listPreviousKeys } from '../../runner/search/accepted/failure-key.ts';
@@ -16,6 +16,7 @@ import { formatSaveCommand } from '../replay/find-step.ts';
 
 export interface FailureText {
   readonly story: readonly string[];
+  readonly evidence?: readonly string[];
   /** The keys of the failures, and the commands that show more. */
   readonly footer: readonly string[];
   /** The failure that the story is about. */
@@ -51,6 +52,7 @@ export function formatFailedRun(
   const saveCommand = formatSaveCommand(file, scenario.seed, story);
   return {
     story: ['', ...formatStory(story, paint, createWording(scenario))],
+    evidence: formatEvidence(story, paint),
     footer: [
       '',
       ...keys,

@@ -90,16 +90,16 @@ export class RunPrinter {
   printFailure(finished: Omit<FinishedRun, 'scenario'>, tell: () => FailureText): RunSummary {
     if (!this.#isCluster) {
       const summary = this.printResult(finished);
-      const { story, footer } = tell();
-      this.#print([...story, ...footer]);
+      const { story, evidence = [], footer } = tell();
+      this.#print([...story, ...evidence, ...footer]);
       return summary;
     }
     const { formatResult, formatScore } = RUN_FORMATTERS.scenario;
     const run = { ...finished, scenario: this.#scenario };
-    const { story, footer, told } = tell();
+    const { story, evidence = [], footer, told } = tell();
     const [acts, full] = [this.#heldActs, formatResult(run, this.#paint)];
     const path = join(run.folder, OUTPUT_FILE);
-    const all = [...this.#head, ...acts, ...full, ...story, ...footer];
+    const all = [...this.#head, ...acts, ...full, ...story, ...evidence, ...footer];
     writeFile(
       path,
       `${all.map((line) => maskText(toPlainText(line))).join('\n')}\n`,
@@ -108,8 +108,8 @@ export class RunPrinter {
     const result = formatResult({ ...run, told }, this.#paint);
     this.#print(
       fitSections(
-        [acts, result, story, footer],
-        [acts, story, result, footer],
+        [acts, result, story, evidence, footer],
+        [acts, evidence, story, result, footer],
         MAX_FAILURE_LINES - this.#head.length,
         path,
       ),

@@ -49,7 +49,8 @@ export function readFindings(
     .find((store) => resolve(store.file) === resolve(file))
     ?.failures.map((failure) => ({
       ...failure,
-      file: join(root, name, basename(failure.file)),
+      // A failure that breaks no promise may have a second file with the same faults.
+      file: join(root, name, basename(failure.file).replace(`.${failure.checker}.yaml`, '.yaml')),
       ...(saved.savedBy !== version && { ofOtherRelease: true }),
     }))
     .sort((a, b) => Number(b.promised) - Number(a.promised));

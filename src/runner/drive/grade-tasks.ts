@@ -9,9 +9,10 @@ import { writeFile } from '../../base/os/make-folder.ts';
 import { quotePath } from '../../base/os/quote.ts';
 import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
 import { maskSecrets } from '../../base/os/secrets.ts';
+import { groupBy } from '../../check/collections.ts';
 import { NO_FAULT } from '../../sim/nemesis/catalogue.ts';
 import type { RoundChoice } from '../../sim/nemesis/plan/expand.ts';
-import type { Expectation } from '../../sim/scenario/expectation.ts';
+import { type Expectation, RECOVERY_CHECKERS } from '../../sim/scenario/expectation.ts';
 import type { FindingRecord } from '../../sim/scenario/finding.ts';
 import { listPermissions } from '../../sim/scenario/rounds/limits.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
@@ -20,12 +21,13 @@ import { formatMovedScenario } from '../open/moved-scenario.ts';
 import type { Testcase } from '../open/testcase.ts';
 import { describeServicesRun, toShownRun } from '../report/pages/describe-services-run.ts';
 import { formatHash } from '../run/failure-identity.ts';
+import { playRun, type RunRecord } from '../run/judge-run.ts';
+import { isChecked } from '../run/recovery/judge-recovery.ts';
 import { dropSnapshots } from '../run/snapshots.ts';
 import { shortenKey } from '../search/accepted/failure-key.ts';
-import { withRoundsPlan } from '../search/explore/rounds/plan.ts';
 import type { Trial } from '../search/explore/trial.ts';
 import { withTrial } from '../search/explore/trial.ts';
-import { blameCrashPoint, type CrashEvidence, examineCrashes } from '../search/grade/blame-crash-point.ts';
+import { listSavedChecks } from '../search/grade/checks.ts';
 import { diagnose } from '../search/grade/diagnose.ts';
 import { type AimedResult, runAimed, runGraded } from '../search/grade/graded-run.ts';
 import type { Grader, RowResult, RowTask } from '../search/grade/grader.ts';
@@ -37,25 +39,19 @@ import { OUT_ADVICE } from './result-files.ts';
 
 /** The paths of the store's scenario and of a run's finding, and the command that starts Orrery, on the machine of `grade`. */
 type Destination = Readonly<Record<'cwd' | 'scenario' | 'file' | 'command', string>>;
-type RowReply = RowResult & { readonly finding?: string | undefined };
+type RowReply = RowResult & { readonly findings?: readonly (readonly [file: string, text: string])[] };
 
 type GradeTask =
-  | { readonly crashes: CrashEvidence }
   | { readonly row: RowTask; readonly destination: Destination }
   | { readonly trial: Trial; readonly choice: RoundChoice; readonly expectations: readonly Expectation[] };
 
-type GradeExecutor = Executor<GradeTask, RowReply | AimedResult | Awaited<ReturnType<Grader['blame']>>>;
+type GradeExecutor = Executor<GradeTask, RowReply | AimedResult>;
 
 export function createGradeExecutor(testcase: Testcase, seed: number): GradeExecutor {
   return {
     run: (task) =>
       runInMacrotask(() => {
         if ('row' in task) return runRow(testcase, task.row, task.destination);
-        if ('crashes' in task) {
-          const { seed, schedule, expectations } = task.crashes;
-          const played = withRoundsPlan(testcase.build(seed), { kind: 'repeated', schedule });
-          return { summary: blameCrashPoint({ ...played, expectations }, task.crashes) };
-        }
         const { trial, choice, expectations } = task;
         return runAimed({ ...build(testcase, trial.seed, choice), expectations }, trial);
       }),
@@ -73,13 +69,12 @@ export function toGrader(executor: GradeExecutor, scenario: string, folder: stri
         `${row.name}-${row.seed}${row.trial?.rounds?.kind === 'plain' ? '-plain' : ''}${retry}.yaml`,
       );
       const destination = { cwd: resolve(), scenario, file, command: applicationCommand() };
-      const { finding, ...result } = (await executor.run({ row, destination })) as RowReply;
-      if (finding !== undefined) writeFile(file, finding, OUT_ADVICE);
+      const { findings = [], ...result } = (await executor.run({ row, destination })) as RowReply;
+      for (const [path, text] of findings) writeFile(path, text, OUT_ADVICE);
       return result;
     },
     runTrial: (trial, choice, expectations) =>
       executor.run({ trial, choice, expectations }) as Promise<AimedResult>,
-    blame: (crashes) => executor.run({ crashes }) as ReturnType<Grader['blame']>,
   };
 }
 
@@ -89,7 +84,7 @@ function build(testcase: Testcase, seed: number, choice: RoundChoice | undefined
 
 function runRow(
   testcase: Testcase,
-  { name, seed, choice, trial, known }: RowTask,
+  { name, seed, choice, trial, known, isPromised }: RowTask,
   destination: Destination,
 ): RowReply {
   const scenario = build(testcase, seed, choice);
@@ -108,29 +103,45 @@ function runRow(
         ? JSON.stringify(maskSecrets(trial.rounds.tactics))
         : undefined,
   };
+  const hasPromised = failures.some(({ breaksPromise }) => breaksPromise);
+  const shared = failures.filter((failure, index) => (hasPromised ? failure.breaksPromise : index === 0));
+  // The finding of a broken promise must pass after its fix, so each other failure gets a file of its own.
+  const getFile = (failure: RecordedFailure): string =>
+    shared.includes(failure)
+      ? destination.file
+      : destination.file.replace(/\.yaml$/, `.${failure.checker}.yaml`);
   return {
     grade: result.grade,
-    failures: failures.map((failure) => {
-      const { run, checker } = failure;
-      const { rows = [] } = run.outcome instanceof Error ? {} : run.outcome.judged;
-      const { witness } = rows.find((row) => row.checker === checker) ?? {};
-      return {
-        ...describeForPage(failure, destination),
-        ...examineCrashes(run, checker, witness, diagnose(failure)),
-      };
-    }),
-    finding: failures[0] && formatFinding(failures[0], origin, destination),
+    failures: failures.map((failure) => ({
+      ...describeForPage(failure, { ...destination, file: getFile(failure) }),
+      diagnosis: diagnose(failure, isPromised && failure.breaksPromise),
+    })),
+    findings: [...groupBy(failures, getFile)].map(([file, [first]]) => [
+      file,
+      formatFinding(scenario, must(first, 'a failure'), origin, { ...destination, file }),
+    ]),
   };
 }
 
 function formatFinding(
-  { run: { scenario, outcome }, key }: RecordedFailure,
+  stated: Scenario,
+  { run: { scenario, outcome }, key, checker }: RecordedFailure,
   origin: Partial<FindingRecord>,
   { cwd, scenario: source, file }: Destination,
 ): string {
-  const digest = outcome instanceof Error ? undefined : outcome.digest;
-  const finding = { search: basename(source), ...origin, key: shortenKey(key), digest };
-  return formatMovedScenario({ ...scenario, finding }, resolve(cwd, source), resolve(cwd, file));
+  const saved = { ...scenario, expectations: listSavedChecks(stated, scenario, checker) };
+  const format = (run: Scenario, result: RunRecord['outcome']): string => {
+    const digest = result instanceof Error ? undefined : result.digest;
+    const finding = { search: basename(source), ...origin, key: shortenKey(key), digest };
+    return formatMovedScenario({ ...run, finding }, resolve(cwd, source), resolve(cwd, file));
+  };
+  if (RECOVERY_CHECKERS.every((one) => isChecked(saved, one) === isChecked(scenario, one)))
+    return format(saved, outcome);
+  // With fewer of these checks, a run makes fewer final reads, which may have shown the failure.
+  const rerun = catchError(TracerError, () => playRun(saved).outcome);
+  const stillFails =
+    !(rerun instanceof Error) && rerun.judged.rows.some((row) => row.checker === checker && row.witness);
+  return stillFails ? format(saved, rerun) : format(scenario, outcome);
 }
 
 function describeForPage(

@@ -30,6 +30,7 @@ import { composeLines, type LineDraft, type StoryLine } from './steps/line.ts';
 import { describeTraffic } from './traffic/describe-traffic.ts';
 import { type TrafficStory, tellTraffic, toStoryLines } from './traffic/traffic-story.ts';
 import { chooseCrashes } from './trail/choose-crashes.ts';
+import { collectEvidence, type Evidence } from './trail/evidence.ts';
 import { isOfCluster, tellCluster } from './trail/tell-cluster.ts';
 import { type FileCallTable, tellFileCalls } from './trail/tell-file-calls.ts';
 import { WriterIndex } from './writer-index.ts';
@@ -56,6 +57,8 @@ export interface Story {
   readonly traffic?: TrafficStory;
   /** For a cluster, what its crashes have made of the last calls on files. */
   readonly fileCalls?: readonly FileCallTable[];
+  /** For a cluster, each host's copy of the write, and the hosts' own words. */
+  readonly evidence?: Evidence;
 }
 
 /**
@@ -74,6 +77,8 @@ export function explainFailure(recording: Recording, row: JudgedRow, witness: Tr
   return { ...heading, ...(tellByTraffic(recording, witness) ?? tellByEvents(recording, witness)) };
 }
 
+const QUOTED_LINES = 12;
+
 type Steps = Omit<Story, 'checker' | 'meaning' | 'isExpected' | 'why'>;
 
 function tellByTrail(recording: Recording, { checker }: JudgedRow, witness: TraceWitness): Steps {
@@ -83,7 +88,16 @@ function tellByTrail(recording: Recording, { checker }: JudgedRow, witness: Trac
     chooseCrashes(recording, checker, witness),
     createWording(recording.scenario),
   );
-  return { conditions: [], lines, from: lines[0]?.tick ?? 0, to: lines.at(-1)?.tick ?? 0, slice, fileCalls };
+  const evidence = collectEvidence(recording, checker, witness, lines, QUOTED_LINES);
+  return {
+    conditions: [],
+    lines,
+    from: lines[0]?.tick ?? 0,
+    to: lines.at(-1)?.tick ?? 0,
+    slice,
+    fileCalls,
+    evidence,
+  };
 }
 
 /** Tells what services did in requests and statements. A failure of scripted requests is told by its operations. */

@@ -1,6 +1,6 @@
 /** Shrinking passes for crashes at points. Such a crash finds its point at any time, so it seldom needs the other faults. */
 
-import type { Act, CrashAtAct } from '../../sim/scenario/act.ts';
+import type { Act } from '../../sim/scenario/act.ts';
 import { getLastTick } from '../../sim/scenario/faults/hosts/crash-point.ts';
 import { NO_END } from '../../sim/scenario/faults/hosts/crash-point-fields.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
@@ -9,18 +9,22 @@ import { ddmin, minimizeNumber } from './ddmin.ts';
 import { withFaults } from './rounds.ts';
 import type { ShrinkSearch } from './search.ts';
 
+export const CRASH_KINDS: readonly Act['kind'][] = ['crash-at', 'crash', 'kill', 'signal'];
+
 /**
- * Returns a crash at a point such that the run fails if it heals after that crash, and not if it heals before it.
+ * Returns the fault such that the run fails if it heals after that fault, and not if it heals before it. Returns undefined if
+ * the run fails even before its first crash.
  * @param fails gets runs that are the very run of `scenario` until they leave out a fault
  * @param suspectTick when the harm was probably done; a right guess saves most of the runs
  */
-export function findDecisiveCrash(
+export function findLastNeededFault(
   scenario: Scenario,
   fails: (candidate: Scenario) => boolean,
   suspectTick = 0,
-): CrashAtAct | undefined {
+  crashKinds = CRASH_KINDS,
+): Act | undefined {
   const faults = listFaults(scenario);
-  const firstCrash = faults.findIndex(([act]) => act?.kind === 'crash-at');
+  const firstCrash = faults.findIndex(([act]) => act && crashKinds.includes(act.kind));
   if (firstCrash < 0) return undefined;
   const failsAfter = (length: number): boolean => {
     const endTick = Math.max(
@@ -40,12 +44,11 @@ export function findDecisiveCrash(
     else min = length + 1;
   }
   const count = minimizeNumber(failing, min, failsAfter);
-  const act = faults[count - 1]?.[0];
-  return act?.kind === 'crash-at' ? act : undefined;
+  return count > firstCrash ? faults[count - 1]?.[0] : undefined;
 }
 
 /** A torn write often shows only after a second restart, so the two count as one fault. */
-function listFaults(scenario: Scenario): readonly (readonly Act[])[] {
+export function listFaults(scenario: Scenario): readonly (readonly Act[])[] {
   const faults: Act[][] = [];
   for (const group of groupActs(scenario)) {
     const [kind, previous] = [group[0]?.kind, faults.at(-1)?.at(-1)];
@@ -59,8 +62,8 @@ function listFaults(scenario: Scenario): readonly (readonly Act[])[] {
 
 export function isolateCrashPoint(search: ShrinkSearch): void {
   const scenario = search.best;
-  const act = findDecisiveCrash(scenario, (candidate) => search.keepIfFails(candidate));
-  if (act === undefined) return;
+  const act = findLastNeededFault(scenario, (candidate) => search.keepIfFails(candidate), 0, ['crash-at']);
+  if (act?.kind !== 'crash-at') return;
   const fault = new Set(listFaults(scenario).find(([first]) => first === act));
   const keepAlone = (base: Scenario, kinds: readonly Act['kind'][]): boolean =>
     search.keepIfFails({

@@ -36,6 +36,7 @@ const FATE_MARKS: Readonly<Record<FileFate, string>> = {
   stored: '■',
   renamed: '',
   dropped: '✕',
+  restored: '■',
   truncated: '✕',
   replaced: '✕',
   deleted: '✕',

@@ -40,6 +40,33 @@ function grade(t: ExecutionContext, engine: Engine, dropped: readonly SyncClass[
   return runScenario(t, engine, scenario, ['grade', 'orrery.yaml', ...GRADE_FLAGS]);
 }
 
+/** Redis renames these files after their sync, and a report has their last names. */
+const LATER_NAMES = {
+  'appendonlydir/temp-appendonly.aof.manifest': 'appendonlydir/appendonly.aof.manifest',
+  'temp-rewriteaof-*.aof': 'appendonlydir/appendonly.aof.*.base.rdb',
+};
+
+/** Returns the losses that a report calls cures, without their sizes and with `*` for numbers. */
+function listCures(output: string): readonly string[] {
+  const cures = output
+    .replaceAll(/\s+/g, ' ')
+    .matchAll(/passes if this survives .*? ms: (?:\d+ \w+ of ([^\s,]+)|the (?:removal|unsynced rename))/g);
+  return [...cures].map(([, path = 'a name']) => path.replace(/\d+/, '*'));
+}
+
+/** `explain` must prove the file whose sync was dropped, and neither it nor `grade` may blame another. */
+function checkBlame(t: ExecutionContext, folder: string, graded: string, { file }: NeededSync): void {
+  const expected = ['.', 'appendonlydir'].includes(file) ? 'a name' : (LATER_NAMES[file] ?? file);
+  const [command] = must(/explain .*/.exec(graded) ?? undefined, 'a command');
+  const { output } = runOrrery(folder, command.split(' '));
+  t.deepEqual([...new Set(listCures(output))], [expected], output);
+  t.deepEqual(
+    listCures(graded).filter((cure) => cure !== expected),
+    [],
+    graded,
+  );
+}
+
 function runExplicitFaults(
   t: ExecutionContext,
   engine: Engine,
@@ -90,6 +117,7 @@ needs(TRACER, 'cc', LMDB.need).serial(
       NEEDED_SYNCS.filter(({ name }) => name === 'lmdb-1'),
     );
     t.is(status, FAILED, output);
+    t.deepEqual(listCures(output), ['data.mdb'], output);
     const finding = join(folder, 'out/grade/orrery/crash-all-1.yaml');
     writeFileSync(finding, readFileSync(finding, 'utf8').replace('DROPPED_SYNCS', 'UNUSED'));
     const control = runOrrery(folder, [finding]);
@@ -123,9 +151,10 @@ for (const engine of IS_SOAK ? ENGINES : []) {
     const { name, subject, knownMiss } = sync;
     const mutant = `${engine.title} without the sync of ${subject} (${name})`;
     if (knownMiss === undefined) {
-      serial(`${mutant} fails`, (t) => {
-        const { status, output } = grade(t, engine, [sync]);
+      serial(`${mutant} fails, and explain proves its file`, (t) => {
+        const { folder, status, output } = grade(t, engine, [sync]);
         t.is(status, FAILED, output);
+        checkBlame(t, folder, output, sync);
       });
       continue;
     }

@@ -5,8 +5,8 @@ import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
 import { findFailures } from '../../../src/runner/explain/identity/failures.ts';
 import { watchRun } from '../../../src/runner/explain/observe-run.ts';
 import { loadTestcase } from '../../../src/runner/open/load.ts';
-import { blameCrashPoint, examineCrashes } from '../../../src/runner/search/grade/blame-crash-point.ts';
-import { findDecisiveCrash } from '../../../src/runner/shrink/crash-points.ts';
+import { findLastNeededFault } from '../../../src/runner/shrink/crash-points.ts';
+import { beginReruns, tellReruns } from '../../../src/runner/shrink/reruns/tell-reruns.ts';
 import { shrink } from '../../../src/runner/shrink/shrink.ts';
 import { runApplication } from '../../cli/application.ts';
 import { writeProject } from '../../systems/services/run-project.ts';
@@ -14,6 +14,9 @@ import { writeProject } from '../../systems/services/run-project.ts';
 const READ = `fs.readFileSync('data', 'utf8')`;
 const EMPTIED = 'truncate data after write data';
 const SENTENCE = 'db1 is killed after it has emptied `data`, and before it has written it';
+const NEEDS_POINT = new RegExp(
+  `^the failure needs the fault at 4\\d\\d ms: ${SENTENCE}.*\n.*ordinary moment.*$`,
+);
 
 /** Only the second of the three crashes at a point empties the file. */
 function writeStore(t, saved = `${READ} || '{}'`): string {
@@ -40,9 +43,12 @@ async function fail(file: string, checker = 'acknowledged-writes') {
   await runInMacrotask(() => testcase.measureHere?.());
   const scenario = testcase.build(1);
   const [failure] = await runInMacrotask(() => findFailures(scenario, checker));
-  const examine = (id) => examineCrashes(watchRun(scenario), checker, failure.row.witness, { id });
-  const blame = () => runInMacrotask(() => blameCrashPoint(scenario, examine('lost').crashes));
-  return { scenario, failure, examine, blame };
+  const { witness } = failure.row;
+  const blame = () =>
+    runInMacrotask(() =>
+      tellReruns(beginReruns(watchRun(scenario), checker, witness, () => true)).lines.join('\n'),
+    );
+  return { scenario, failure, blame };
 }
 
 test('many crashes shrink to one act with one point', async (t) => {
@@ -52,23 +58,14 @@ test('many crashes shrink to one act with one point', async (t) => {
   t.deepEqual(result?.scenario.acts[0]['points'], [EMPTIED]);
 });
 
-test('the cause of a loss names the decisive crash', async (t) => {
-  const { blame, failure } = await fail(writeStore(t));
-  t.is(await blame(), `${SENTENCE}; ${failure.row.witness.lostCount} acknowledged writes are lost`);
+test('reruns name the decisive crash, and show that its point matters', async (t) => {
+  t.regex(await (await fail(writeStore(t))).blame(), NEEDS_POINT);
 });
 
-test('a stop at the call that removes the last copy is blamed without another run', async (t) => {
-  const { examine } = await fail(writeStore(t));
-  const { diagnosis, crashes } = await runInMacrotask(() => examine('removed'));
-  t.regex(`${diagnosis.summary}`, new RegExp(`^${SENTENCE}; `));
-  t.is(crashes, undefined);
-});
-
-test('if a later crash loses more writes, the cause counts those of the whole run', async (t) => {
+test('a later crash that loses more writes is not needed', async (t) => {
   const file = writeStore(t);
   writeFileSync(file, readFileSync(file, 'utf8').replace(/(?<=720, kill: db1, point: )[^,]+/, EMPTIED));
-  const { blame, failure } = await fail(file);
-  t.is(await blame(), `${SENTENCE}; ${failure.row.witness.lostCount} acknowledged writes are lost in all`);
+  t.regex(await (await fail(file)).blame(), NEEDS_POINT);
 });
 
 test('a right guess finds the decisive crash in two runs, and a wrong one still finds it', async (t) => {
@@ -77,18 +74,21 @@ test('a right guess finds the decisive crash in two runs, and a wrong one still 
   for (const tick of [0, first.at, decisive.at, last.at]) {
     let runCount = 0;
     const fails = ({ acts }) => ++runCount > 0 && acts.some(({ number }) => number === decisive.number);
-    t.is(findDecisiveCrash(scenario, fails, tick), decisive);
+    t.is(findLastNeededFault(scenario, fails, tick), decisive);
     if (tick === decisive.at) t.is(runCount, 2);
   }
 });
 
-test('the cause names the crash after which the store cannot start', async (t) => {
+test('reruns name the crash after which the store cannot start', async (t) => {
   const { blame } = await fail(writeStore(t, READ), 'recovery');
-  t.regex(`${await blame()}`, new RegExp(`^${SENTENCE}; `));
+  t.regex(await blame(), NEEDS_POINT);
 });
 
 test('no point is blamed if any kill loses writes', async (t) => {
-  t.is(await (await fail(writeStore(t, `'{}'`))).blame(), undefined);
+  t.regex(
+    await (await fail(writeStore(t, `'{}'`))).blame(),
+    /^the failure needs the fault at 1\d\d ms[^\n]*$/,
+  );
 });
 
 test('explain tells the crash, and names its line', (t) => {

@@ -17,6 +17,7 @@ export interface StoryLine {
   readonly weight: 'slight' | 'plain' | 'strong';
   /** For services: where each host of the step can be looked into. */
   readonly stops?: readonly Stop[];
+  readonly isFault?: true;
 }
 
 /** A moment of one host: a system call, or else the end of the tick. */
@@ -26,12 +27,14 @@ export interface Stop {
   readonly call?: SystemCall | undefined;
   /** A thread that stalls in this tick. */
   readonly thread?: number;
+  /** Set where the evidence leads although there is no stack: at a power failure or a restart. */
+  readonly isLead?: true | undefined;
   /** Set if an explanation shows the stack there. */
   readonly role?:
     | 'acknowledgement'
     | 'loss'
     | 'write that is lost'
-    | 'last change'
+    | 'change that has to survive'
     | 'exit'
     | 'crash point'
     | 'hang'

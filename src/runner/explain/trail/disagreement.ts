@@ -7,8 +7,7 @@ import { listServerHosts } from '../../../sim/scenario/scenario.ts';
 import { findServer } from '../../../sim/trace/event.ts';
 import { listRunAccesses } from './accesses.ts';
 import { isStop, listPeriods, type Period } from './periods.ts';
-import { isRemoval, type Place, type Sighting, type WatchedRun } from './sighting.ts';
-import { listKeepers } from './tell-trail.ts';
+import { isRemoval, listLasting, type Place, type Sighting, type WatchedRun } from './sighting.ts';
 import { followWrite } from './trail.ts';
 
 /** A message with the value, at the place where its host has read it. */
@@ -41,6 +40,9 @@ export interface Disagreement {
   readonly miss: Miss;
   /** The hosts that serve the write in the end. */
   readonly holders: readonly number[];
+  /** The final reads that lack it, and the first that shows it. */
+  readonly lacking: readonly Access[];
+  readonly showing: Access | undefined;
   /** What the host serves in the end: no value at all, or even some later write that another host has accepted. */
   readonly rest: 'nothing' | 'later-writes' | undefined;
 }
@@ -77,6 +79,8 @@ export function findDisagreement(run: WatchedRun, { events }: TraceWitness): Dis
     host,
     read,
     holders,
+    lacking: missed.lacking,
+    showing: cited.find((one) => shows(one, write)),
     miss,
     rest: hasLater ? 'later-writes' : hasAny ? undefined : 'nothing',
   };
@@ -123,8 +127,8 @@ function examineMiss(
   const reordering = kept && findReordering(sightings, follow(kept), host, servers);
 
   const inFiles = sightings.filter((one) => one.kind !== 'sent').filter((one) => one.host === host);
-  const isInFile = listKeepers(inFiles).length > 0;
-  const removal = isInFile ? undefined : inFiles.findLast(isRemoval);
+  const path = listLasting(inFiles).at(-1)?.path;
+  const removal = path ? undefined : inFiles.findLast(isRemoval);
   const served = ofKey.findLast((one) => isAt(one, host) && shows(one, write))?.call.event;
   const hadTick = (served ?? inFiles[0] ?? receipts.at(-1))?.tick;
   if (hadTick === undefined) {
@@ -162,14 +166,8 @@ function examineMiss(
   const areFilesOpaque =
     run.scenario.baseline?.writesFiles !== false && sightings.every(({ kind }) => kind === 'sent');
   if (stop && !served && areFilesOpaque) return { kind: 'unseen', receipt: receipts[0] };
-  const path = isInFile ? findLastingPath(inFiles) : undefined;
   if (served || removal || (stop && !isSkipped)) return { kind: 'lost', hadTick, path, removal, stop };
   return receipts[0] ? { kind: 'unapplied', receipt: receipts[0], path } : { kind: 'unseen' };
-}
-
-function findLastingPath(inFiles: readonly Exclude<Sighting, Receipt>[]): string | undefined {
-  return [...new Map(inFiles.map((one) => [one.copy, one])).values()].findLast((one) => !isRemoval(one))
-    ?.path;
 }
 
 /** The host has received the value that it kept after the missed one, or the two in another order than some other host. */

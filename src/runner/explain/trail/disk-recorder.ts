@@ -1,11 +1,11 @@
-import type { DiskEvent, DiskObserver, Refusal } from '../../../sim/trace/disk-event.ts';
+import type { DiskEvent, DiskObserver, Refusal, Rescue } from '../../../sim/trace/disk-event.ts';
 import type { TraceEvent } from '../../../sim/trace/event.ts';
 import type { PlacedDiskEvent } from './sighting.ts';
 
 /** Beyond this, a value in later writes is not seen. */
 const MAX_KEPT_BYTES = 512 << 20;
 
-export type DiskListener = Pick<DiskObserver, 'onRefusal'>;
+export type DiskListener = Pick<DiskObserver, 'onRefusal' | 'rescue'>;
 
 /** Keeps what services do with their files, since only the end of the run tells which value to follow. */
 export class DiskRecorder implements DiskObserver {
@@ -13,6 +13,7 @@ export class DiskRecorder implements DiskObserver {
   /** Set it at the first operation. Until then no value exists, and a snapshot may stand in for the programs. */
   followsChanges = false;
   readonly readsMappings = true;
+  readonly rescue: Rescue | undefined;
   readonly #trace: readonly TraceEvent[];
   readonly #listener: DiskListener | undefined;
   #byteCount = 0;
@@ -21,6 +22,7 @@ export class DiskRecorder implements DiskObserver {
   constructor(trace: readonly TraceEvent[], listener?: DiskListener) {
     this.#trace = trace;
     this.#listener = listener;
+    this.rescue = listener?.rescue;
   }
 
   onRefusal(refusal: Refusal): void {

@@ -26,6 +26,8 @@ export interface Crash {
   readonly host: number;
   readonly period: Period;
   readonly calls: readonly FileCall[];
+  /** The files whose first lost call is shown, however early it is. */
+  readonly paths: readonly string[];
   /** The losses that no recorded call explains. Calls are recorded from the first request on. */
   readonly otherLosses: readonly DroppedFile[];
 }
@@ -79,6 +81,7 @@ export function examineCrash(
     host,
     period,
     calls,
+    paths: dataPaths,
     otherLosses: [...damages.values()].filter(({ path }) => !explained.has(path)),
   };
 }

@@ -20,6 +20,7 @@ export function followFiles({ disks = [] }: WatchedRun, pattern: RegExp): readon
       eventIndex,
       call: findCall(event),
       ...(event.kind === 'write' && event.isShort && { isShort: true as const }),
+      ...(event.kind === 'write' && event.isMapped && { isMapped: true as const }),
     }));
   });
 }
@@ -129,7 +130,11 @@ class HostCopies {
     this.#searches.clear();
     this.#undos.clear();
     const paths = new Set([...this.#copies].map(({ path }) => path));
-    return before.filter(({ path }) => !paths.has(path)).map((copy) => ['dropped', copy]);
+    const restored = [...this.#copies].filter((copy) => before.every(({ number }) => number !== copy.number));
+    return [
+      ...before.filter(({ path }) => !paths.has(path)).map((copy): Fate => ['dropped', copy]),
+      ...restored.map((copy): Fate => ['restored', copy]),
+    ];
   }
 
   #listUnsynced(): readonly Copy[] {

@@ -1,3 +1,4 @@
+import { groupBy } from '../../../check/collections.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { SystemCall } from '../../../sim/trace/breakpoint.ts';
 import type { DiskEvent } from '../../../sim/trace/disk-event.ts';
@@ -26,10 +27,21 @@ export type Sighting = Place & {
         readonly isUnread?: true;
       }
     /** `copy` is the same for the sightings in one file of a host, even if the file is renamed. */
-    | { readonly kind: FileFate; readonly path: string; readonly copy: number; readonly isShort?: true }
+    | {
+        readonly kind: FileFate;
+        readonly path: string;
+        readonly copy: number;
+        readonly isShort?: true;
+        readonly isMapped?: true;
+      }
   );
 
-/** `synced`: a sync has completed. `stored`: the kernel has written it back by itself. `dropped`: in a power failure. */
+export type FileSighting = Exclude<Sighting, { readonly kind: 'sent' }>;
+
+/**
+ * `synced`: a sync has completed. `stored`: the kernel has written it back by itself. `dropped`: in a power failure.
+ * `restored`: a power failure has undone its removal.
+ */
 export type FileFate =
   | 'written'
   | 'sync-began'
@@ -37,6 +49,7 @@ export type FileFate =
   | 'stored'
   | 'renamed'
   | 'dropped'
+  | 'restored'
   | 'truncated'
   | 'replaced'
   | 'deleted';
@@ -52,4 +65,17 @@ export interface WatchedRun {
 /** Whether the value is gone from a file. */
 export function isRemoval({ kind }: Sighting): boolean {
   return kind === 'dropped' || kind === 'truncated' || kind === 'replaced' || kind === 'deleted';
+}
+
+/** Returns the last sighting in each file that has the value in the end. */
+export function listLasting(sightings: readonly Sighting[]): readonly FileSighting[] {
+  const copies = groupBy(
+    sightings.filter((one) => one.kind !== 'sent'),
+    ({ host, copy }) => `${host} ${copy}`,
+  );
+  const ends = [...copies.values()]
+    .flatMap((fates) => fates.slice(-1))
+    .sort((a, b) => a.eventIndex - b.eventIndex);
+  const endsByPath = new Map(ends.map((one) => [`${one.host} ${one.path}`, one]));
+  return [...endsByPath.values()].filter((one) => !isRemoval(one));
 }

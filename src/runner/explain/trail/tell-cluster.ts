@@ -2,7 +2,7 @@
 
 import { must } from '../../../base/lib/assert.ts';
 import { toPlainText } from '../../../base/lib/terminal-codes.ts';
-import { formatCount, joinWithOr } from '../../../base/lib/words.ts';
+import { formatCount, joinWithAnd, joinWithOr } from '../../../base/lib/words.ts';
 import { getReadValue } from '../../../check/trace/trace-index.ts';
 import type { TraceWitness } from '../../../check/trace/witness.ts';
 import { listTargetHosts, type Scenario } from '../../../sim/scenario/scenario.ts';
@@ -14,18 +14,18 @@ import type { JudgedRow } from '../../run/judge.ts';
 import { describeEvent } from '../../run/trace.ts';
 import type { Stop, StoryLine } from '../steps/line.ts';
 import { locateEvent } from './accesses.ts';
-import { chooseOutput } from './choose-output.ts';
+import { findLead, type HostCopy, listCopies } from './copies.ts';
 import { isTear } from './crash-point.ts';
 import { tellDelays } from './delays.ts';
 import { findDisagreement } from './disagreement.ts';
 import { findReplyStop } from './follow-messages.ts';
 import { joinPeriods, listPeriods, type Period } from './periods.ts';
 import type { Place, WatchedRun } from './sighting.ts';
-import { isRemoval } from './sighting.ts';
+import { isRemoval, listLasting } from './sighting.ts';
 import { tellConclusion, withRolesOf } from './tell-disagreement.ts';
 import { tellFault } from './tell-fault.ts';
 import { type DraftStory, tellOutage } from './tell-outage.ts';
-import { describeReach, isGone, type RankedStep, tellSightings } from './tell-trail.ts';
+import { describeReach, type RankedStep, tellSightings } from './tell-trail.ts';
 import {
   findElementTrail,
   findTrail,
@@ -53,7 +53,8 @@ export function isOfCluster({ workload }: Scenario, { checker, witness }: Judged
 
 export function tellCluster(run: WatchedRun, checker: string, witness: TraceWitness): readonly StoryLine[] {
   const isOutage = checker === 'recovery' || checker === 'no-panic';
-  const { faults, ...draft } = (isOutage && tellOutage(run, checker, witness)) || tellValue(run, witness);
+  const { faults, ...draft } =
+    (isOutage && tellOutage(run, checker, witness)) || tellValue(run, checker, witness);
   const disagreement = checker === 'convergence' ? findDisagreement(run, witness) : undefined;
   const steps = [...draft.steps, ...tellDelays(run, witness.events)];
   if (disagreement) steps.push(tellConclusion(run, witness, disagreement));
@@ -67,7 +68,7 @@ export function tellCluster(run: WatchedRun, checker: string, witness: TraceWitn
       }),
   );
   const omitted = faults.filter((step) => !kept.has(step));
-  const gap = omitted.slice(-1).map((step) => ({
+  const gap = omitted.slice(-1).map(({ isFault, ...step }) => ({
     ...step,
     stops: [],
     text: `(up to here, ${formatCount(omitted.length, 'fault or change of leader is', 'faults or changes of leader are')} left out)`,
@@ -78,27 +79,60 @@ export function tellCluster(run: WatchedRun, checker: string, witness: TraceWitn
     .map(({ rank, ...step }) => ({ ...step, weight: rank === 0 ? 'strong' : 'plain' }));
 }
 
-function tellValue(run: WatchedRun, witness: TraceWitness): DraftStory {
-  const locate = (event: TraceEvent): Place => locateEvent(run, event);
+export interface FollowedWrite {
+  readonly trail: Trail | undefined;
+  readonly copies: readonly HostCopy[];
+  readonly lead: HostCopy | undefined;
+}
+
+/** Follows the write of a failure. If only one host has missed it, the copies of the others lead nowhere. */
+export function followFailure(run: WatchedRun, checker: string, witness: TraceWitness): FollowedWrite {
   const trail = findTrail(run, witness) ?? findElementTrail(run, witness);
+  const copies = trail ? listCopies(run, trail) : [];
+  const odd =
+    checker === 'convergence'
+      ? findDisagreement(run, witness)?.host
+      : checker === 'register'
+        ? findServer(witness.events.at(-1))
+        : undefined;
+  const lastTick = witness.events.at(-1)?.tick ?? 0;
+  const lead = findLead(copies.filter(({ host }) => host === (odd ?? host)));
+  return {
+    trail,
+    copies,
+    lead: lead?.loss || (lead?.stop?.to?.tick ?? Infinity) <= lastTick ? lead : undefined,
+  };
+}
+
+function tellValue(run: WatchedRun, checker: string, witness: TraceWitness): DraftStory {
+  const locate = (event: TraceEvent): Place => locateEvent(run, event);
+  const followed = followFailure(run, checker, witness);
+  const { trail, lead } = followed;
   const from = locate(must(witness.events.find(({ kind }) => kind !== 'noted') ?? run.events[0], 'an event'));
   const to = locate(must(witness.events.at(-1) ?? run.events.at(-1), 'an event'));
   const ack = trail?.write.reply && locateAcknowledgement(run, trail.write.reply);
-  const holders = trail && listHolders(trail, to.eventIndex);
-  const faults = tellFaults(run, trail, from, (ack ?? from).tick, to);
+  const faults = tellFaults(run, followed, from, (ack ?? from).tick, to);
   const steps = [
-    ...tellWitness(run, witness, trail, locate),
-    ...(trail === undefined ? [] : tellSightings(trail, run, ack)),
+    ...tellWitness(run, witness, followed, locate),
+    ...(trail === undefined ? [] : tellSightings(trail, run, ack, followed)),
     ...faults,
-    ...chooseOutput(run, holders ?? new Set(), from, to),
+    ...(lead && !lead.loss ? tellRestart(run, lead) : []),
   ];
   return { steps, faults };
+}
+
+function tellRestart({ scenario }: WatchedRun, { host, sightings, stop }: HostCopy): readonly RankedStep[] {
+  const earlier = sightings.filter(({ tick }) => tick <= (stop?.from.tick ?? 0));
+  const paths = listLasting(earlier).map(({ path }) => sanitize(path));
+  if (stop?.to === undefined || paths.length === 0) return [];
+  const text = `${createWording(scenario).name(host)} starts again; the value was last seen in its ${joinWithAnd(paths)}`;
+  return [{ ...stop.to, text, rank: 0, stops: [{ host, tick: stop.to.tick, isLead: true }] }];
 }
 
 function tellWitness(
   run: WatchedRun,
   { events }: TraceWitness,
-  trail: Trail | undefined,
+  { trail, lead }: FollowedWrite,
   locate: (event: TraceEvent) => Place,
 ): readonly RankedStep[] {
   const wording = createWording(run.scenario);
@@ -169,8 +203,8 @@ function tellWitness(
       unseen.length === 0
         ? ''
         : `; the written value was not seen on ${joinWithOr(unseen.map(wording.name))}`;
-    // If the value was removed before, the read only shows that.
-    const isSuspect = call === operations.at(-1)?.call && trail !== undefined && !isGone(trail);
+    // If the value was removed before, or was not loaded at a restart, the read only shows that.
+    const isSuspect = call === operations.at(-1)?.call && trail !== undefined && !lead;
     steps.push(
       tell(
         reply ?? call,
@@ -185,7 +219,7 @@ function tellWitness(
 /** A fault matters most if it has dropped the value, or if it was there when the value was written or missed. */
 function tellFaults(
   run: WatchedRun,
-  trail: Trail | undefined,
+  { trail, copies, lead }: FollowedWrite,
   from: Place,
   writeTick: number,
   to: Place,
@@ -199,13 +233,8 @@ function tellFaults(
   const wrongClock = faults.findLast(
     (period) => period.from.tick <= writeTick && run.events[period.from.eventIndex]?.kind === 'clock-changed',
   );
-  // A crash at a point keeps the host from writing the value again.
-  const removal = trail && isGone(trail) ? trail.sightings.findLast(isRemoval) : undefined;
-  const next =
-    removal && faults.find((one) => one.hosts.includes(removal.host) && one.from.tick >= removal.tick);
-  const interruption = next?.halt && next;
   // A torn record can hide all that is appended after it.
-  const tear = removal
+  const tear = lead?.loss
     ? undefined
     : faults.findLast((one) => one.from.tick <= writeTick && isTear(run.scenario, one.halt));
   const suspects = faults.length <= FEW_FAULTS ? faults : [wrongClock, tear];
@@ -223,9 +252,20 @@ function tellFaults(
         ({ kind, tick, host }) =>
           kind === 'dropped' && tick === period.from.tick && period.hosts.includes(host),
       );
+      const isOf = ({ host, stop }: HostCopy): boolean =>
+        stop?.from.tick === period.from.tick &&
+        stop.condition === period.condition &&
+        period.hosts.includes(host);
       const isDecisive =
-        period === interruption || dropped.length > 0 || isActive(writeTick) || isActive(to.tick);
+        copies.some((copy) => (copy.loss || copy === lead) && isOf(copy)) ||
+        dropped.length > 0 ||
+        isActive(writeTick) ||
+        isActive(to.tick);
       const rank = isDecisive ? 0 : suspects.includes(period) ? 0.5 : rankLater(period);
-      return [tellFault(run, period, rank, dropped)];
+      const { stops = [], ...step } = tellFault(run, period, rank, dropped);
+      const leadHost = lead?.loss?.kind === 'dropped' && isOf(lead) ? lead.host : undefined;
+      return [
+        { ...step, stops: stops.map((stop) => (stop.host === leadHost ? { ...stop, isLead: true } : stop)) },
+      ];
     });
 }

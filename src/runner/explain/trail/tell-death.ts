@@ -16,7 +16,6 @@ import { createWording } from '../../run/create-wording.ts';
 import { describeEvent } from '../../run/trace.ts';
 import type { Stop } from '../steps/line.ts';
 import { listRunAccesses, locateEvent } from './accesses.ts';
-import { findCall } from './follow-files.ts';
 import { isStop, listPeriods, type Period } from './periods.ts';
 import type { Place, WatchedRun } from './sighting.ts';
 import type { RankedStep } from './tell-trail.ts';
@@ -31,12 +30,6 @@ export interface Death {
 }
 
 const MAX_LINE_LENGTH = 200;
-const CHANGE_WORDS = {
-  write: 'writes to',
-  resize: 'sets the size of',
-  rename: 'renames a file to',
-  unlink: 'deletes',
-};
 
 /** @param panic an event at the exit to tell. Without it, that is the first of the starts that fail until the end. */
 export function tellDeath(run: WatchedRun, host: number, panic: RareEvent | undefined): Death {
@@ -52,11 +45,15 @@ export function tellDeath(run: WatchedRun, host: number, panic: RareEvent | unde
   const last = earlier.at(-1);
   // A process that has run for long did not die of its start.
   const isAtStart = !panic || to.tick - (last?.to?.tick ?? to.tick) < STEADY_MS;
-  const damage = earlier.findLast(({ from }) => listDamagedPaths(run, host, from).length > 0);
+  const damage = earlier.findLast(({ from }) => hasDamage(run, host, from));
   // A start may take so long to fail that it counts as steady, which must not hide the fault before it.
   const fault = panic ? undefined : earlier.findLast((period) => !isOwnExit(run, period));
+  // Damage may end a process once, and keep it down only after further crashes.
+  const firstExit = earlier.find((period) => isOwnExit(run, period));
+  const previous = firstExit && earlier[earlier.indexOf(firstExit) - 1];
+  const firstDamage = isAtStart && previous && hasDamage(run, host, previous.from) ? previous : undefined;
   const causes = isAtStart
-    ? [...new Set([damage, fault, last])].filter((period) => period !== undefined)
+    ? [...new Set([firstDamage, damage, fault, last])].filter((period) => period !== undefined)
     : [];
 
   const log = listLog(run, host, last, to);
@@ -77,6 +74,15 @@ export function tellDeath(run: WatchedRun, host: number, panic: RareEvent | unde
       exits.length > 1 ? `; after that, it ends by itself ${formatCount(exits.length - 1, 'more time')}` : '';
     return { ...place, text: text + more, rank: 0, stops: [{ ...stop, role: 'exit' }] };
   });
+  if (firstExit && firstDamage) {
+    const [line] = listLog(run, host, firstDamage, firstExit.from).flatMap(({ tick, note }) =>
+      note.kind === 'said' && tick === firstExit.from.tick
+        ? `, and prints: ${shorten(toPlainText(note.text), MAX_LINE_LENGTH)}`
+        : [],
+    );
+    const text = `${wording.name(host)} ends by itself for the first time${line ?? ''}`;
+    steps.push({ ...firstExit.from, text, rank: 0, isFault: true });
+  }
   if (exit === undefined)
     steps.push({
       ...to,
@@ -85,7 +91,7 @@ export function tellDeath(run: WatchedRun, host: number, panic: RareEvent | unde
       stops: [{ host, tick: to.tick, role: 'hang' }],
     });
   return {
-    steps: [...causes.slice(0, 1).flatMap(({ from }) => tellLastChange(run, host, from)), ...steps],
+    steps,
     causes,
     fromTick: causes.at(-1)?.from.tick ?? to.tick,
     to: exit?.from ?? last?.to ?? to,
@@ -157,29 +163,12 @@ function listLog(
     );
 }
 
-function listDamagedPaths({ disks = [] }: WatchedRun, host: number, { tick }: Place): readonly string[] {
-  return disks
-    .flatMap((event) =>
-      event.kind === 'power-failure' && event.host === host && event.tick === tick ? event.dropped : [],
-    )
-    .flatMap(({ path }) => (isRuntimeFile(path) ? [] : [path]));
-}
-
-/** Tells the last change of a file before a fault, and prefers a file that the fault has damaged. */
-function tellLastChange(run: WatchedRun, host: number, fault: Place): readonly RankedStep[] {
-  const damaged = listDamagedPaths(run, host, fault);
-  const change = run.disks
-    ?.filter((event) => 'change' in event)
-    .filter((event) => event.kind !== 'create')
-    .findLast(
-      (event) =>
-        event.host === host &&
-        event.eventIndex < fault.eventIndex &&
-        (damaged.length > 0 ? damaged.includes(event.path) : !isRuntimeFile(event.path)),
-    );
-  if (change === undefined) return [];
-  const { tick, eventIndex, kind, path } = change;
-  const call = findCall(change);
-  const text = `${createWording(run.scenario).name(host)} ${CHANGE_WORDS[kind]} ${sanitize(path)}`;
-  return [{ tick, eventIndex, text, rank: 0, stops: [{ host, tick, call, role: call && 'last change' }] }];
+function hasDamage({ disks = [] }: WatchedRun, host: number, { tick }: Place): boolean {
+  return disks.some(
+    (event) =>
+      event.kind === 'power-failure' &&
+      event.host === host &&
+      event.tick === tick &&
+      event.dropped.some(({ path }) => !isRuntimeFile(path)),
+  );
 }

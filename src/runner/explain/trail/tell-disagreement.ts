@@ -1,38 +1,37 @@
-/** Puts a disagreement into words: which host lacks which write, why, and which fault it had then. */
+/** Puts a disagreement into words: which host lacks which write, and what was seen of it there. */
 
 import { must } from '../../../base/lib/assert.ts';
-import { joinWithAnd } from '../../../base/lib/words.ts';
 import { formatAccessValue } from '../../../check/recovery/checkers.ts';
 import type { TraceWitness } from '../../../check/trace/witness.ts';
 import { listServerHosts } from '../../../sim/scenario/scenario.ts';
-import { findServer, type TraceEvent } from '../../../sim/trace/event.ts';
+import { findServer } from '../../../sim/trace/event.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
-import { hostNumber } from '../../../sim/world/node-ids.ts';
 import { createWording } from '../../run/create-wording.ts';
 import type { Stop } from '../steps/line.ts';
 import { locateEvent } from './accesses.ts';
+import { formatRemoval } from './copies.ts';
 import type { Disagreement, Receipt } from './disagreement.ts';
 import { findReplyStop } from './follow-messages.ts';
-import { formatPeriod, joinPeriods, listPeriods, type Period } from './periods.ts';
+import { formatPeriod } from './periods.ts';
 import type { WatchedRun } from './sighting.ts';
 import type { RankedStep } from './tell-trail.ts';
 
-const OUTCOME_WORDS = { ok: '', unknown: 'unacknowledged ', failed: 'refused ' };
+const OUTCOME_WORDS = { unknown: 'was never acknowledged', failed: 'was refused' };
 const REST_WORDS = {
   nothing: ', and serves no value at all',
   'later-writes': ', although it has later writes',
 };
-/** A write is mostly replicated within this time after its reply. */
-const REPLICATION_MS = 100;
-const MAX_NAMED_FAULTS = 2;
 
-/** The last step of a disagreement leads to the host that lacks the write. */
+/** The last step of a disagreement leads to the host that lacks the write, or to the only one that serves an unacknowledged write. */
 export function tellConclusion(
   run: WatchedRun,
   { events }: TraceWitness,
   disagreement: Disagreement,
 ): RankedStep {
-  const { host, read } = disagreement;
+  const { write, holders, lacking, showing } = disagreement;
+  const isHolderOdd = write.outcome !== 'ok' && holders.length < lacking.length;
+  const read = (isHolderOdd && showing) || disagreement.read;
+  const host = findServer(read.end?.event) ?? disagreement.host;
   const place = locateEvent(run, (read.end ?? read.call).event);
   const reply = findReplyStop(run, place);
   const atRead: Stop = { ...(reply?.host === host ? reply : { host, tick: place.tick }), role: 'read' };
@@ -40,26 +39,37 @@ export function tellConclusion(
     ...locateEvent(run, must(events.at(-1), 'a read')),
     text: formatDisagreement(run, disagreement),
     rank: 0,
-    stops: [findReceiptStop(disagreement) ?? atRead],
+    stops: [(write.outcome === 'ok' && findReceiptStop(disagreement)) || atRead],
   };
 }
 
 /** The stacks of healthy hosts, and of harmless steps, would mislead. */
-export function withRolesOf({ host, miss }: Disagreement, { stops = [], ...step }: RankedStep): RankedStep {
+export function withRolesOf(
+  { host, miss, write }: Disagreement,
+  { stops = [], ...step }: RankedStep,
+): RankedStep {
   const keepsRole = (stop: Stop): boolean =>
-    miss.kind === 'lost' && !miss.path && stop.host === host && stop.role !== 'read';
-  return { ...step, stops: stops.map((stop) => (keepsRole(stop) ? stop : { ...stop, role: undefined })) };
+    write.outcome === 'ok' &&
+    miss.kind === 'lost' &&
+    !miss.path &&
+    stop.host === host &&
+    stop.role !== 'read';
+  return {
+    ...step,
+    stops: stops.map((stop) => (keepsRole(stop) ? stop : { ...stop, role: undefined, isLead: undefined })),
+  };
 }
 
 function formatDisagreement(run: WatchedRun, disagreement: Disagreement): string {
   const { name, names, time } = createWording(run.scenario);
-  const { host, write, holders, rest } = disagreement;
-  const what = `the ${OUTCOME_WORDS[write.outcome]}${write.value === null ? 'deletion of' : 'write to'} ${write.key}`;
-  // A write that was never acknowledged may as well have been applied too early.
-  const doubt =
-    write.outcome === 'ok' ? '' : `. Check also whether ${names(holders)} should serve such a write`;
+  const { host, write, holders, lacking, rest } = disagreement;
+  const what = `the ${write.value === null ? 'deletion of' : 'write to'} ${write.key} of ${time(write.call.event.tick)}`;
+  const others = [...new Set(lacking.flatMap(({ end }) => findServer(end?.event) ?? []))];
+  // Such a write may take effect or not, so neither side is wrong by itself.
   return sanitize(
-    `${name(host)} lacks ${what} of ${time(write.call.event.tick)}${rest ? REST_WORDS[rest] : ''}: ${formatMiss(run, disagreement)}. ${formatFaults(run, disagreement)}${doubt}`,
+    write.outcome === 'ok'
+      ? `${name(host)} lacks ${what}${rest ? REST_WORDS[rest] : ''}: ${formatMiss(run, disagreement)}`
+      : `${what} ${OUTCOME_WORDS[write.outcome]}; it is served by ${names([...new Set(holders)])}, and not by ${names(others)}`,
   );
 }
 
@@ -97,36 +107,10 @@ function formatMiss({ scenario }: WatchedRun, { miss, read, write }: Disagreemen
       const { hadTick, path, removal, stop } = miss;
       const had = `the value was seen there at ${time(hadTick)}`;
       if (path)
-        return `${had}, and is still in ${path}, but the host does not serve it${stop ? ' after a restart' : ' any more'}`;
+        return `${had}, and last in ${path}, but the host does not serve it${stop ? ' after a restart' : ' any more'}`;
       if (removal && removal.kind !== 'sent')
-        return `${had}, but at ${time(removal.tick)} ${removal.kind === 'dropped' ? `a power failure drops it from ${removal.path}` : `${removal.path} is ${removal.kind}`}`;
+        return `${had}, but at ${time(removal.tick)} ${formatRemoval(removal)}`;
       return `${had}, ${stop ? `but at ${time(stop.from.tick)} ${formatPeriod(stop, wording)}` : 'and is lost without a restart'}`;
     }
   }
-}
-
-function formatFaults(run: WatchedRun, { host, write: { call, end = call } }: Disagreement): string {
-  const wording = createWording(run.scenario);
-  const { name, time } = wording;
-  const format = (period: Period): string =>
-    `${formatPeriod(period, wording)} (at ${time(period.from.tick)}${period.to && period.to !== period.from ? `, until ${time(period.to.tick)}` : ''})`;
-  const sender = findServer(end.event) ?? hostNumber(call.event.node, run.scenario.hosts.length);
-  // A fault of the network may hit the link to this host, whichever side it names.
-  const begun = joinPeriods(listPeriods(run)).filter(
-    ({ condition, hosts, from }) =>
-      condition !== 'leading' &&
-      !isLatency(run.events[from.eventIndex]) &&
-      from.tick <= end.event.tick + REPLICATION_MS &&
-      (hosts.length === 0 || hosts.includes(host) || hosts.includes(sender) || condition === 'cut-off'),
-  );
-  const active = begun.filter(({ to }) => (to?.tick ?? Infinity) >= call.event.tick);
-  if (active.length > 0)
-    return `The fault during that write: ${joinWithAnd(active.slice(-MAX_NAMED_FAULTS).map(format))}`;
-  const last = begun.at(-1);
-  return `During that write, ${name(host)} had no fault${last ? `; the last fault before it: ${format(last)}` : ''}`;
-}
-
-/** Even the row without faults has latency. */
-function isLatency(event: TraceEvent | undefined): boolean {
-  return event?.kind === 'fault-installed' && event.name === 'latency';
 }

@@ -26,13 +26,14 @@ export function tellFault(
   const until =
     to === undefined || to === from || condition === 'leading'
       ? ''
-      : `${halt ? '; the restart is at' : ' until'} ${wording.time(to.tick)}`;
+      : `${halt || condition === 'stopped' ? '; the restart is at' : ' until'} ${wording.time(to.tick)}`;
   const losses = condition === 'crashed' ? `; ${describeLosses(run, period, dropped)}` : '';
   // After these, there is nothing left to look into.
   const tick = condition === 'crashed' || condition === 'stopped' ? Math.max(0, from.tick - 1) : from.tick;
   return {
     ...from,
     rank,
+    ...(condition !== 'leading' && { isFault: true }),
     text: `${formatPeriod(period, wording)}${formatTear(run.scenario, halt)}${until}${losses}`,
     // Each stack takes another run, so only a suspect crash gets one.
     stops: hosts.map((host) =>
@@ -73,10 +74,12 @@ function describeLosses(
     const named = holding.length > 0 ? holding : files.slice(0, hosts.length === 1 ? MAX_NAMED_FILES : 1);
     const others = files.length - named.length;
     const list = `${joinWithAnd(named.map(formatDroppedFile))}${holding.length > 0 ? ', which held it' : ''}`;
-    const cause = (holding.length > 0 ? holding : files).map(formatLossCause).find(Boolean) ?? '';
+    const cause = [...groupBy([...holding, ...files], (file) => file.cause).values()]
+      .map(([file]) => file && formatLossCause(file))
+      .join('');
     return files.length === 0
       ? 'no written data'
-      : `${list}${others > 0 ? `, and changes to ${formatCount(others, 'more file')}` : ''}${cause}`;
+      : `${list}${others > 0 ? `, as well as changes to ${formatCount(others, 'more file')}` : ''}${cause}`;
   };
   const parts = [...groupBy(hosts, describe)].map(([list, alike]) => {
     const subject = alike.length > 1 && alike.length === hosts.length ? 'each' : names(alike);

@@ -1,12 +1,11 @@
 /** Puts the last calls on files before a crash into words that need no knowledge of Orrery. */
 
 import { must } from '../../../base/lib/assert.ts';
-import { formatCount, joinWithAnd } from '../../../base/lib/words.ts';
+import { formatCount } from '../../../base/lib/words.ts';
 import { formatByteCount, formatDroppedFile } from '../../../sim/trace/disk-event.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
 import type { Wording } from '../../../sim/trace/format/wording.ts';
-import type { ChosenCrash } from './choose-crashes.ts';
-import { type FileCall, isLost } from './file-calls.ts';
+import { type Crash, type FileCall, isLost } from './file-calls.ts';
 
 export interface FileCallTable {
   readonly title: string;
@@ -20,7 +19,6 @@ type Series = [FileCall, ...FileCall[]];
 
 const LAST_ROWS = 7;
 const MAX_EARLIER_LOSSES = 2;
-const MAX_NAMED_CALLS = 2;
 const CALL_NAMES = {
   write: 'write',
   resize: 'truncate',
@@ -29,14 +27,12 @@ const CALL_NAMES = {
   create: 'create',
 };
 
-export function tellFileCalls(
-  crashes: readonly ChosenCrash[],
-  { name, time }: Wording,
-): readonly FileCallTable[] {
-  return crashes.flatMap(({ host, period, calls, suspects, otherLosses }) => {
+export function tellFileCalls(crashes: readonly Crash[], { name, time }: Wording): readonly FileCallTable[] {
+  return crashes.flatMap(({ host, period, calls, paths, otherLosses }) => {
     const isKill = period.condition === 'stopped';
     const all = joinWrites(calls);
-    const firstLoss = suspects[0] ?? calls.find(isLost);
+    const firstLoss =
+      calls.find((call) => isLost(call) && paths.includes(call.event.path)) ?? calls.find(isLost);
     const lossIndex = all.findIndex((series) => series.some((call) => call === firstLoss));
     // What has survived just after the first loss often relies on the lost call.
     const shown = all.filter(
@@ -58,30 +54,6 @@ export function tellFileCalls(
     const title = `The last calls of ${name(host)} on its files, before ${isKill ? 'its process ends' : 'its power fails'} at ${time(period.from.tick)}`;
     return rows.length === 0 ? [] : { title, rows };
   });
-}
-
-/** Names the lost calls that a failure depends on. Returns undefined if there are none. */
-export function formatLostCalls(
-  { host, period, suspects }: ChosenCrash,
-  { name, time }: Wording,
-): string | undefined {
-  const texts = suspects.map((call) => {
-    const { event, fate } = call;
-    const subject = {
-      write: `${fate === 'torn' ? 'part of ' : ''}a write to ${event.path}`,
-      resize: `the new size of ${event.path}`,
-      rename: `the rename of ${formatSubject([call])}`,
-      unlink: `the removal of ${event.path}`,
-      create: `the creation of ${event.path}`,
-    }[event.kind];
-    return `${subject} (${formatReason(call)})`;
-  });
-  const distinct = [...new Set(texts)];
-  const more = distinct.length > MAX_NAMED_CALLS ? ['later calls'] : [];
-  const list = joinWithAnd([...distinct.slice(0, MAX_NAMED_CALLS), ...more]);
-  return texts.length === 0
-    ? undefined
-    : sanitize(`${time(period.from.tick)}: on ${name(host)}, a power failure loses ${list}`);
 }
 
 function joinWrites(calls: readonly FileCall[]): readonly Series[] {
@@ -110,7 +82,8 @@ function formatSubject(series: Series): string {
     0,
   );
   const place = offset === oldSize ? '' : offset === 0 ? ' over its start' : ` at offset ${offset}`;
-  return `${path}, ${formatByteCount(size)}${place}${series.length > 1 ? ` in ${formatCount(series.length, 'call')}` : ''}`;
+  const calls = series.length > 1 ? ` in ${formatCount(series.length, 'call')}` : '';
+  return `${path}, ${formatByteCount(size)}${place}${event.isMapped ? ' through a mapping, at an unknown time' : calls}`;
 }
 
 function formatFate(call: FileCall, isKill: boolean): string {

@@ -4,7 +4,6 @@ import { formatCount } from '../../../base/lib/words.ts';
 import { type Access, isWrite } from '../../../check/recovery/accesses.ts';
 import { listAnsweringHosts } from '../../../check/recovery/hosts.ts';
 import type { TraceWitness } from '../../../check/trace/witness.ts';
-import { listServerHosts } from '../../../sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../../sim/trace/event.ts';
 import { findServer } from '../../../sim/trace/event.ts';
 import { formatProgramBody, sanitize, shorten } from '../../../sim/trace/format/name.ts';
@@ -13,7 +12,6 @@ import { hostNumber } from '../../../sim/world/node-ids.ts';
 import { createWording } from '../../run/create-wording.ts';
 import type { Stop } from '../steps/line.ts';
 import { listRunAccesses, locateEvent } from './accesses.ts';
-import { chooseOutput } from './choose-output.ts';
 import { findReplyStop } from './follow-messages.ts';
 import { joinPeriods, listPeriods, type Period } from './periods.ts';
 import type { Place, WatchedRun } from './sighting.ts';
@@ -29,7 +27,7 @@ export interface DraftStory {
 
 /** So many faults that had ended before the last success are told, since a bug may show late. */
 const EARLIER_FAULTS = 2;
-/** If no more faults than this follow the first error, they tell more than the hosts' output. */
+/** If no more faults than this follow the first error, each of them may matter. */
 const FEW_LATER_FAULTS = 5;
 /** The stacks of each take another run. */
 const MAX_HANGING_HOSTS = 3;
@@ -90,7 +88,6 @@ function tellRefusals(
       stops,
     },
     ...faults,
-    ...chooseOutput(run, new Set(listServerHosts(run.scenario)), from, to),
   ];
   return { steps, faults };
 }

@@ -8,8 +8,15 @@ import { isWorkloadHost } from '../../../sim/scenario/services.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
 import { createWording } from '../../run/create-wording.ts';
 import type { Stop } from '../steps/line.ts';
-import type { Place, Sighting, WatchedRun } from './sighting.ts';
-import { isRemoval } from './sighting.ts';
+import type { HostCopy } from './copies.ts';
+import {
+  type FileSighting,
+  isRemoval,
+  listLasting,
+  type Place,
+  type Sighting,
+  type WatchedRun,
+} from './sighting.ts';
 import { listHolders, type Trail } from './trail.ts';
 
 /** A step that is in the story only if there is room, unless its rank is 0. Lower ranks come first. */
@@ -17,9 +24,8 @@ export interface RankedStep extends Place {
   readonly text: string;
   readonly rank: number;
   readonly stops?: readonly Stop[];
+  readonly isFault?: true;
 }
-
-type FileSighting = Exclude<Sighting, { readonly kind: 'sent' }>;
 
 /** What several hosts do within this time is told in one step. */
 const NEAR_MS = 50;
@@ -28,6 +34,7 @@ export function tellSightings(
   { sightings }: Trail,
   { scenario }: WatchedRun,
   ack: Place | undefined,
+  { copies, lead }: { readonly copies: readonly HostCopy[]; readonly lead: HostCopy | undefined },
 ): readonly RankedStep[] {
   const { name, names, time } = createWording(scenario);
   const isClient = (host: number): boolean => isWorkloadHost(must(scenario.hosts[host - 1], 'host', host));
@@ -36,21 +43,15 @@ export function tellSightings(
   const isNew = (...parts: readonly unknown[]): boolean =>
     !told.has(parts.join()) && told.add(parts.join()).size > 0;
 
-  const shown = withoutRewrites(sightings);
-  // A host that compacts its log into a snapshot has lost nothing.
-  const keepers = listKeepers(sightings);
-  const loss = shown.findLast(
-    (one) => isRemoval(one) && one.call !== undefined && !keepers.includes(one.host),
-  );
+  const losses = copies.flatMap(({ loss }) => loss ?? []);
+  const shown = withoutRewrites(sightings, losses);
   // A power failure has no stack, but the write that it has undone does.
-  const write = shown.find((one) => one.kind === 'written' && one.call && isDropped(one, sightings));
-  const roles = new Map<Sighting | undefined, Stop['role']>([
-    [loss, 'loss'],
-    [write, 'write that is lost'],
-  ]);
+  const write = lead?.sightings.find(({ kind, copy }) => kind === 'written' && copy === lead.loss?.copy);
+  const [decisive, role]: readonly [Sighting | undefined, Stop['role']] =
+    lead?.loss?.kind === 'dropped' ? [write, 'write that is lost'] : [lead?.loss, 'loss'];
   const drafts = shown.flatMap((sighting): readonly Draft[] => {
     const { host, tick, call } = sighting;
-    const stop: Stop = { host, tick, call, role: roles.get(sighting) };
+    const stop: Stop = { host, tick, call, role: call && sighting === decisive ? role : undefined };
     if (sighting.kind === 'sent') {
       const [to, received] = [sighting.to, sighting.isUnread ? undefined : sighting.received];
       if (isClient(to) || told.has(`received,${to}`)) return [];
@@ -84,11 +85,11 @@ export function tellSightings(
     if (format === undefined) return [];
     // What a host does with its first file tells the most.
     const isMain = getOrAdd(mainPaths, `${sighting.kind} ${host}`, () => sighting.path) === sighting.path;
-    return [{ ...sighting, stop, rank: isMain ? 1 : 4, format }];
+    return [{ ...sighting, stop, rank: losses.includes(sighting) ? 0 : isMain ? 1 : 4, format }];
   });
 
   return joinDrafts(drafts, ack).map(
-    ({ first: { tick, eventIndex, rank, format }, lastTick, hosts, stops }) => {
+    ({ first: { tick, eventIndex, format }, rank, lastTick, hosts, stops }) => {
       const text = format(names(hosts.sort((a, b) => a - b)), hosts.length === 1 ? 's' : '');
       return {
         tick,
@@ -101,33 +102,11 @@ export function tellSightings(
   );
 }
 
-function isDropped({ host, copy }: FileSighting, all: readonly Sighting[]): boolean {
-  return all.some((one) => one.kind === 'dropped' && one.host === host && one.copy === copy);
-}
-
-/** Whether a host has lost the value from its files. */
-export function isGone({ sightings }: Trail): boolean {
-  const keepers = listKeepers(sightings);
-  return sightings.some((one) => isRemoval(one) && !keepers.includes(one.host));
-}
-
-/** Returns the hosts that have the value in some file in the end. */
-export function listKeepers(sightings: readonly Sighting[]): readonly number[] {
-  const copies = groupBy(
-    sightings.filter((one) => one.kind !== 'sent'),
-    ({ host, copy }) => `${host} ${copy}`,
-  );
-  const ends = [...copies.values()]
-    .flatMap((fates) => fates.slice(-1))
-    .sort((a, b) => a.eventIndex - b.eventIndex);
-  const endsByPath = new Map(ends.map((one) => [`${one.host} ${one.path}`, one]));
-  return [...endsByPath.values()].flatMap((one) => (isRemoval(one) ? [] : [one.host]));
-}
-
 interface JoinedDraft {
   readonly first: Draft;
   readonly hosts: number[];
   readonly stops: Stop[];
+  rank: number;
   lastTick: number;
 }
 
@@ -145,8 +124,15 @@ function joinDrafts(drafts: readonly Draft[], ack: Place | undefined): readonly 
           first.format('', '') === draft.format('', ''),
       );
     if (step === undefined)
-      steps.push({ first: draft, hosts: [draft.host], stops: [draft.stop], lastTick: draft.tick });
+      steps.push({
+        first: draft,
+        rank: draft.rank,
+        hosts: [draft.host],
+        stops: [draft.stop],
+        lastTick: draft.tick,
+      });
     else {
+      step.rank = Math.min(step.rank, draft.rank);
       step.hosts.push(draft.host);
       step.stops.push(draft.stop);
       step.lastTick = draft.tick;
@@ -159,18 +145,19 @@ function joinDrafts(drafts: readonly Draft[], ack: Place | undefined): readonly 
  * Some stores write all their data anew for each change. Of the copies at one path this keeps how the first began and
  * how the last ended, and also how the last began if a power failure drops it.
  */
-function withoutRewrites(sightings: readonly Sighting[]): readonly Sighting[] {
+function withoutRewrites(sightings: readonly Sighting[], losses: readonly Sighting[]): readonly Sighting[] {
   const inFiles = sightings.filter((one) => one.kind !== 'sent');
   const copies = groupBy(inFiles, ({ host, copy }) => `${host} ${copy}`);
-  const kept = new Set<Sighting>();
+  const kept = new Set(losses);
   for (const series of groupBy(
     copies.values(),
     (copy) => `${copy[0]?.host} ${copy.findLast((one) => !isRemoval(one))?.path}`,
   ).values()) {
     const last = series.at(-1) ?? [];
     const dropIndex = last.findIndex(({ kind }) => kind === 'dropped');
-    for (const one of series[0] ?? []) if (!isRemoval(one)) kept.add(one);
-    for (const one of dropIndex < 0 ? last.filter(isRemoval) : last.slice(0, dropIndex)) kept.add(one);
+    const isEnd = (one: Sighting): boolean => isRemoval(one) || one.kind === 'restored';
+    for (const one of series[0] ?? []) if (!isEnd(one)) kept.add(one);
+    for (const one of dropIndex < 0 ? last.filter(isEnd) : last.slice(0, dropIndex)) kept.add(one);
   }
   return sightings.filter((one) => one.kind === 'sent' || kept.has(one));
 }
@@ -193,7 +180,8 @@ function formatFileFate(sighting: FileSighting, all: readonly Sighting[]): Draft
     case 'written': {
       const sync = next()?.kind === 'sync-began' ? '' : ', without a sync';
       const cut = sighting.isShort ? '; the full disk cuts that write short' : '';
-      return (who, s) => `${who} write${s} it to ${path}${sync}${cut}`;
+      const mapping = sighting.isMapped ? ' through a mapping, at an unknown time up to now' : '';
+      return (who, s) => `${who} write${s} it to ${path}${mapping}${sync}${cut}`;
     }
     case 'sync-began':
       return next()?.kind === 'synced'
@@ -211,6 +199,8 @@ function formatFileFate(sighting: FileSighting, all: readonly Sighting[]): Draft
       return (who, s) => `${who} replace${s} ${path} by a file in which it was not seen`;
     case 'deleted':
       return (who, s) => `${who} delete${s} ${path}, which held it`;
+    case 'restored':
+      return (who) => `the power failure brings it back to ${path} on ${who}`;
     // The step of the power failure tells this.
     case 'dropped':
       return undefined;
@@ -227,7 +217,9 @@ export function describeReach(trail: Trail, { scenario }: WatchedRun, { eventInd
     ...new Set(earlier.filter(({ kind }) => kinds.includes(kind)).map(({ host }) => host)),
   ];
   // A removal in the same millisecond may have followed the reply.
-  const keepers = listKeepers(earlier.filter((one) => !isRemoval(one) || one.tick < tick));
+  const keepers = listLasting(earlier.filter((one) => !isRemoval(one) || one.tick < tick)).map(
+    ({ host }) => host,
+  );
   const durable = listHosts('synced', 'stored')
     .filter((host) => keepers.includes(host))
     .toSorted((a, b) => a - b);

@@ -16,12 +16,21 @@ const HEADINGS = {
   limit: 'Limits of the design',
 };
 
+/** A line that must not be wrapped. */
+interface Columns {
+  readonly text: string;
+}
+
+const asColumns = (text: string): Columns => ({ text });
+
 export interface Cause {
   readonly heading: string;
   readonly title: string;
   readonly lines: readonly string[];
-  /** For the terminal: only its rows and its decisive step. */
-  readonly briefLines: readonly string[];
+  /** The copies of the write and the hosts' own words, with aligned columns. */
+  readonly quotes: readonly string[];
+  /** For the terminal: its rows, its decisive step, and the evidence of a bug. */
+  readonly briefLines: readonly (string | Columns)[];
   /** The failure that the lines describe. */
   readonly first: TableFailure;
   readonly failures: readonly TableFailure[];
@@ -37,11 +46,12 @@ export function listCauses(table: StoreTable): readonly Cause[] {
   const identify = ({ diagnosis, key }: TableFailure): string =>
     ids.find((id) => id === diagnosis?.belongsTo) ?? diagnosis?.id ?? key;
   const causes = [...groupBy(table.failures, identify).values()].map((failures): Cause => {
-    const ranked = [...failures.filter((one) => one.diagnosis?.id === identify(one)), ...failures];
+    const own = failures.filter((one) => one.diagnosis?.id === identify(one));
+    const ranked = [...own, ...failures];
     const first = must(ranked.find(failsStore) ?? ranked[0], 'a failure');
     const { number, diagnosis, expected, accepted, seenBefore } = first;
     const kind = failsStore(first) ? 'bug' : 'tolerated';
-    const history = failures.some((one) => one.seenBefore) ? 'still there: ' : 'new: ';
+    const history = failures.some((one) => one.seenBefore) ? `${describeReturn(failures)}: ` : 'new: ';
     const places = failures.map(
       (one) => `${one.situation} (${one.number}${one.retried ? ', only with saved faults' : ''})`,
     );
@@ -49,15 +59,29 @@ export function listCauses(table: StoreTable): readonly Cause[] {
     const more = others.length > 0 ? `; also (${others.join(', ')})` : '';
     const { decisive, details } = describeFailure(first, table);
     const advice = diagnosis?.id === 'memory' && failsStore(first) ? [MEMORY_ADVICE] : [];
-    const lostCalls = diagnosis?.lostCalls ? [diagnosis.lostCalls] : [];
+    const { evidence, faults = [], cures = [] } = diagnosis ?? {};
+    const { copies = [], output = [], exchange = [] } = evidence ?? {};
+    // The title has to fit all failures of the cause.
+    const general = diagnosis?.isUnacknowledged
+      ? own.find((one) => !one.diagnosis?.isUnacknowledged)
+      : undefined;
+    const isBug = kind === 'bug' && advice.length === 0;
     return {
       heading: HEADINGS[expected || diagnosis?.id === 'memory' ? 'limit' : kind],
-      title: `(${number}) ${seenBefore === undefined ? '' : history}${summarizeCause(first)}${accepted ? ', accepted' : ''}`,
-      lines: [`seen in: ${places.join('; ')}`, ...new Set([...details, decisive]), ...lostCalls, ...advice],
+      title: `(${number}) ${seenBefore === undefined ? '' : history}${summarizeCause(general ?? first)}${accepted ? ', accepted' : ''}`,
+      lines: [
+        `seen in: ${places.join('; ')}`,
+        ...new Set([...details, decisive, ...faults]),
+        ...cures,
+        ...advice,
+      ],
+      quotes: [...copies, ...output, ...exchange],
       briefLines: [
         `seen in: ${places.slice(0, MAX_NAMED_ROWS).join('; ')}${more}`,
         decisive,
-        ...lostCalls,
+        ...(isBug
+          ? [...copies.map(asColumns), ...faults, ...cures, ...[...output, ...exchange].map(asColumns)]
+          : []),
         ...advice,
       ],
       first,
@@ -65,6 +89,13 @@ export function listCauses(table: StoreTable): readonly Cause[] {
     };
   });
   return Object.values(HEADINGS).flatMap((heading) => causes.filter((cause) => cause.heading === heading));
+}
+
+/** Says how an earlier cause has shown again. */
+export function describeReturn(failures: readonly TableFailure[]): string {
+  return failures.some((one) => one.savedFaultsFail)
+    ? 'the saved faults fail again'
+    : 'the same symptom in another run';
 }
 
 export function summarizeCause(failure: Pick<TableFailure, 'diagnosis' | 'checker'>): string {

@@ -28,9 +28,13 @@ export function describeCrashPoints(rows: readonly Row[], baseline: Baseline | u
   const counts = rows.flatMap((row) => {
     const { tried = [], partial = [], untried = [] } = reportCrashPoints(row) ?? {};
     const total = tried.length + untried.length;
-    const some = partial.length > 0 ? `, ${partial.length} of them with only some hosts stopped there` : '';
+    const some =
+      partial.length > 0 ? `; at ${partial.length} of these, only some hosts had reached the point` : '';
     const begunCount = row.crashPoints.filter((point) => point.tried.length > 0).length - tried.length;
-    const begun = begunCount > 0 ? `, and at ${begunCount} more with only some states of the disk` : '';
+    const begun =
+      begunCount > 0
+        ? `; ${formatCount(begunCount, 'more point has', 'more points have')} disk states that were not tried`
+        : '';
     const left = row.crashPoints.filter(
       (point) => (isDangerous(point) || isTearable(point)) && point.tried.length === 0,
     );

@@ -22,6 +22,7 @@ const STYLE = `
 .summary tbody th { color: var(--ink); font-weight: 400; }
 .summary p, .summary dd { overflow-wrap: anywhere; }
 .summary article p { margin: 0.3rem 0; }
+.summary pre { white-space: pre-wrap; overflow-wrap: anywhere; }
 .summary dt { font-weight: 600; }
 .summary summary { cursor: pointer; color: var(--faint); }
 `;
@@ -118,12 +119,13 @@ function formatStore(table: StoreTable): readonly string[] {
   ];
 }
 
-function formatCause({ title, lines, first, failures }: Cause, isFirst: boolean): readonly string[] {
+function formatCause({ title, lines, quotes, first, failures }: Cause, isFirst: boolean): readonly string[] {
   const { number, command, steps } = first;
   const keys = [...new Set(failures.map(({ key }) => `<br><code>${escapeText(key)}</code>`))];
   return [
     `<article><h4>${escapeText(title)}</h4>`,
     ...lines.map((line) => `<p>${escapeText(line)}</p>`),
+    ...(quotes.length === 0 ? [] : [`<pre>${escapeText(quotes.join('\n'))}</pre>`]),
     `<p>${formatLink(number, 'Open the timeline')}, or run <code>${escapeText(command)}</code></p>`,
     `<details${isFirst ? ' open' : ''}><summary>What happened</summary><ol class="story">`,
     ...steps.map(({ tick, text }) => `<li><span class="faint">${tick} ms</span> ${escapeText(text)}</li>`),

@@ -94,6 +94,8 @@ export interface TableFailure
   readonly retried: boolean;
   /** Whether the previous grading had its cause. Absent in a first grading. */
   readonly seenBefore?: boolean | undefined;
+  /** Whether the saved faults of that cause have failed again. Otherwise another bug may have the same symptom. */
+  readonly savedFaultsFail?: boolean | undefined;
 }
 
 /** A store while it is being graded. */
@@ -151,6 +153,7 @@ function createTable(store: GradedStore, getNumber: (failure: RowFailure) => num
   const seen = earlier?.flatMap((cause) => cause.seen);
   const failures = listInRows(store).map(({ failure, title, isPromised }): TableFailure => {
     const { column, checker, key, text, cause, command, steps, diagnosis } = failure;
+    const alike = seen?.filter((one) => one.failure.diagnosis?.id === diagnosis?.id);
     return {
       number: getNumber(failure),
       situation: title,
@@ -158,7 +161,8 @@ function createTable(store: GradedStore, getNumber: (failure: RowFailure) => num
       accepted: failure.isAccepted,
       expected: scenario?.expectations.find((named) => named.checker === checker)?.wanted === 'broken',
       retried: failure.isRetried === true,
-      seenBefore: seen?.some((one) => one.failure.diagnosis?.id === diagnosis?.id),
+      seenBefore: alike && alike.length > 0,
+      savedFaultsFail: alike?.some((one) => one.hasSavedFaults),
       ...{ column, checker, key, text, cause, file: failure.file, command, steps, diagnosis },
     };
   });

@@ -103,7 +103,11 @@ function formatCause({ title, briefLines, first }: Cause, paint: Paint): readonl
   const [head, details] = joined.length === wrap(title).length ? [joined, rest] : [wrap(title), briefLines];
   return [
     ...head.map((line) => paint.strong(line)),
-    ...details.flatMap((line) => wrapText(sanitize(line), '      ', '        ')),
+    ...details.flatMap((line) =>
+      typeof line === 'string'
+        ? wrapText(sanitize(line), '      ', '        ')
+        : `        ${sanitize(line.text)}`,
+    ),
     `      ${paint.faint(first.command)}`,
   ];
 }

@@ -19,7 +19,7 @@ export function formatGradeMarkdown({ stores, version }: GradeReport): string {
       formatMarkdownGrid(createGrid(table)),
       [
         ...listCauses(table).map(
-          ({ heading, title, lines }) => `${heading}: ${[title, ...lines].join('; ')}`,
+          ({ heading, title, lines, quotes }) => `${heading}: ${[title, ...lines, ...quotes].join('; ')}`,
         ),
         ...describeUnseen(table),
         ...listTableNotes(table),

@@ -35,7 +35,23 @@ export function formatStory(story: Story, paint: Paint, wording: Wording): reado
   ];
 }
 
-export function formatFileCalls({ fileCalls = [] }: Story, paint: Paint): readonly string[] {
+const EVIDENCE_TITLES = {
+  copies: 'The copies of the write, at its reply and afterwards',
+  output: 'What the hosts print meanwhile, one line of each kind',
+  exchange: 'The messages that still repeat at the end',
+} as const;
+
+export function formatEvidence({ evidence }: Story, paint: Paint): readonly string[] {
+  return (['copies', 'output', 'exchange'] as const).flatMap((part) => {
+    const lines = (evidence?.[part] ?? []).map((line) => HANGING_INDENT + line);
+    return lines.length === 0 ? [] : ['', INDENT + paint.strong(`${EVIDENCE_TITLES[part]}:`), ...lines];
+  });
+}
+
+export function formatFileCalls(
+  { fileCalls = [] }: Pick<Story, 'fileCalls'>,
+  paint: Paint,
+): readonly string[] {
   return fileCalls.flatMap(({ title, rows }) => {
     const pad = (text: string, column: 0 | 1): string =>
       text.padEnd(Math.max(...rows.map((row) => row[column].length)));

@@ -3,35 +3,36 @@
 import type { Miss } from '../../explain/trail/disagreement.ts';
 import type { Loss } from './last-copy.ts';
 
-/** By the ID of the cause. The next grading reads these IDs from a file. */
+/** By the ID of the cause, which the next grading reads from a file. Each says what was seen, and not why it happened. */
 export const SUMMARIES = {
   memory: 'the data is only in memory, so it is gone when all hosts stop',
-  unsynced: 'a write is acknowledged before it is synced, so a power failure loses it',
-  'partly-synced': 'only some hosts sync a write before it is acknowledged, and a power failure loses it',
-  'file-lost': 'a write is synced, but a power failure loses the file that holds it',
-  removed: 'a file with an acknowledged write is cut, replaced or deleted, and no other copy lasts',
-  unreplicated: 'a write is acknowledged before a second host has it, and is then lost',
+  unsynced: 'a write is acknowledged before any copy is synced, and is lost in a power failure',
+  'partly-synced': 'a write is acknowledged when only some hosts have synced it, and is then lost',
+  'file-lost': 'an acknowledged write is lost: a power failure drops it from a file, despite a sync',
+  removed: 'an acknowledged write is lost: a file that holds it is truncated, replaced or deleted',
+  unreplicated: 'a write is acknowledged before it is seen on a second host, and is then lost',
   unwritten: 'an acknowledged write is not seen in any file, and is lost when its hosts restart',
   unrestored: 'an acknowledged write reaches a file, but is missing after a restart',
   'change-lost':
-    'an acknowledged write stays in a file, but a power failure loses another change from that time',
+    'an acknowledged write reaches a file, but is missing after a power failure that loses another change',
   stranded: 'an acknowledged write is missing, and a host that has it in a file does not start again',
-  dropped: 'the hosts drop or overwrite an acknowledged write while they keep running',
+  dropped: 'an acknowledged write is lost while its hosts keep running',
   undeleted: 'a deleted key comes back',
-  clock: 'a wrong clock makes the store lose acknowledged writes',
+  clock: 'an acknowledged write is lost in a run with a wrong clock',
   full: 'a write is acknowledged while a disk is full, and is then lost',
-  'lost-disk': 'acknowledged writes do not survive the loss of a disk',
+  'lost-disk': 'an acknowledged write is lost in a run that loses a disk',
   lost: 'an acknowledged write is lost',
   register: 'a read does not return the latest value of its key',
-  'clock-read': 'a wrong clock makes reads stale',
+  'clock-read': 'reads are stale in a run with a wrong clock',
   'lost-disk-read': 'reads are stale after the loss of a disk',
-  convergence: 'the hosts end up with different values, and nothing repairs that',
-  'convergence:unreceived': 'a host never receives a write, and nothing brings it up to date',
-  'convergence:unapplied': 'a host receives a write, but does not apply it',
-  'convergence:reordered':
-    'the hosts apply two writes of a key in different orders, and keep different values',
-  'convergence:lost': 'a host loses a write that it had, and does not get it back from the others',
+  convergence: 'the hosts end up with different values',
+  'convergence:unreceived': 'the hosts disagree: one was never seen to receive a write',
+  'convergence:unapplied': 'the hosts disagree: one receives a write, but does not serve it',
+  'convergence:reordered': 'the hosts disagree: one receives two writes of a key in another order',
+  'convergence:lost': 'the hosts disagree: one had a write, but does not serve it in the end',
 };
+
+export const UNACKNOWLEDGED = 'the hosts disagree about a write that was never acknowledged';
 
 export type CauseId = keyof typeof SUMMARIES;
 
@@ -44,8 +45,8 @@ export interface Evidence extends Loss {
   readonly isWiped?: boolean;
   /** Whether a disk was full during the write. */
   readonly wasFull?: boolean;
-  /** Names the calls on files that a power failure has lost, if the failure depends on them. */
-  readonly lostCalls?: string | undefined;
+  /** Whether a rerun has passed in which a lost change survives. */
+  readonly hasCure?: boolean | undefined;
   /** Why a host lacks a write that others have. */
   readonly miss?: Miss['kind'] | undefined;
 }
@@ -67,7 +68,7 @@ const RULES: Readonly<Record<string, readonly Rule[]>> = {
     ['full', ({ wasFull }) => wasFull],
     ['dropped', isDropped],
     ['removed', ({ files }) => files === 'removed'],
-    ['change-lost', ({ files, lostCalls }) => files === 'kept' && lostCalls !== undefined],
+    ['change-lost', ({ files, hasCure }) => files === 'kept' && hasCure],
     ['unrestored', ({ files }) => files === 'kept'],
     ['unreplicated', ({ fate }) => fate === 'unreplicated' || fate === 'running-alone'],
     ['unwritten', ({ fate }) => fate === 'in-memory' || fate === 'some-in-memory'],

@@ -50,3 +50,13 @@ export function listChecks(scenario: Scenario, model: string): readonly Expectat
     { checker, wanted: model },
   ];
 }
+
+/** Returns the expectations of a saved finding: the promises, and the check that has failed in the played run. */
+export function listSavedChecks(stated: Scenario, played: Scenario, checker: string): readonly Expectation[] {
+  return [
+    ...stated.expectations
+      .filter((named) => named.checker !== checker)
+      .map((named) => (named.wanted === 'broken' ? { ...named, wanted: UNCHECKED } : named)),
+    ...played.expectations.filter((named) => named.checker === checker),
+  ];
+}

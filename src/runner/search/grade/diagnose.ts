@@ -1,29 +1,37 @@
 /** Names the cause of a failure, as far as its run shows it. A diagnosis groups and words failures, and decides no cell. */
 
-import { completeCause, findLastError, isErrorLine } from '../../../base/lib/error-cause.ts';
 import { TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { TraceWitness } from '../../../check/trace/witness.ts';
 import { listTargetHosts } from '../../../sim/scenario/scenario.ts';
 import { type FaultPeriod, listFaultPeriods } from '../../../sim/trace/fault-periods.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
-import { ClusterWatch, isUsualError } from '../../baseline/cluster-watch.ts';
+import { ClusterWatch } from '../../baseline/cluster-watch.ts';
 import { identifyRow } from '../../explain/identity/failures.ts';
 import type { Observation } from '../../explain/observe-run.ts';
-import { chooseCrashes } from '../../explain/trail/choose-crashes.ts';
+import type { StoryLine } from '../../explain/steps/line.ts';
 import { findDisagreement } from '../../explain/trail/disagreement.ts';
+import { collectEvidence } from '../../explain/trail/evidence.ts';
+import { joinPeriods, listPeriods } from '../../explain/trail/periods.ts';
 import { isOfCluster, tellCluster } from '../../explain/trail/tell-cluster.ts';
-import { formatLostCalls } from '../../explain/trail/tell-file-calls.ts';
+import { tellFault } from '../../explain/trail/tell-fault.ts';
 import { createWording } from '../../run/create-wording.ts';
 import type { JudgedRow } from '../../run/judged-row.ts';
+import type { Cure } from '../../shrink/reruns/find-cures.ts';
+import { beginReruns } from '../../shrink/reruns/tell-reruns.ts';
 import { formatKey, shortenKey } from '../accepted/failure-key.ts';
-import { type CauseId, type Evidence, nameCause, SUMMARIES } from './cause-rules.ts';
+import { type CauseId, type Evidence, nameCause, SUMMARIES, UNACKNOWLEDGED } from './cause-rules.ts';
 import { examineLoss } from './last-copy.ts';
 import type { Diagnosis, RecordedFailure } from './run-failure.ts';
 
 const POWER_LOSSES: readonly CauseId[] = ['unsynced', 'partly-synced', 'file-lost', 'change-lost'];
 const MAX_STEPS = 5;
+const MAX_OTHER_FAULTS = 3;
+const QUOTED_LINES = 4;
+/** So many events take a few seconds. With fewer runs, a proof is seldom complete. */
+const [MAX_RERUN_EVENTS, MIN_RERUNS, MAX_RERUNS] = [60_000, 4, 10];
 
-export function diagnose({ checker, key, run }: RecordedFailure): Diagnosis {
+/** @param isPromised whether the failure is worth a few more runs */
+export function diagnose({ checker, key, run }: RecordedFailure, isPromised = false): Diagnosis {
   const { outcome, scenario, events } = run;
   const row =
     outcome instanceof Error ? undefined : outcome.judged.rows.find((one) => one.checker === checker);
@@ -32,29 +40,67 @@ export function diagnose({ checker, key, run }: RecordedFailure): Diagnosis {
   const faults = listFaultPeriods(events, (node) => hostNumber(node, scenario.hosts.length));
   const isLoss = checker === 'acknowledged-writes';
   const harm = findSoleHarm(run, faults);
-  const loss = isLoss || (checker === 'register' && !harm) ? collectEvidence(run, witness, faults) : {};
-  const miss = checker === 'convergence' ? findDisagreement(run, witness)?.miss.kind : undefined;
-  const crash = isOfCluster(scenario, row) && !harm ? chooseCrashes(run, checker, witness)[0] : undefined;
-  const lostCalls = crash && formatLostCalls(crash, createWording(scenario));
-  const evidence = { ...loss, harm, miss, lostCalls };
-  const id = nameCause(checker, evidence);
-  if (id === 'stranded') return { id, summary: SUMMARIES[id], belongsTo: identifyRecovery(run) };
+  const loss = isLoss || (checker === 'register' && !harm) ? collectFacts(run, witness, faults) : {};
+  const disagreement = checker === 'convergence' ? findDisagreement(run, witness) : undefined;
+  const miss = disagreement?.miss.kind;
+  const seen = { ...loss, harm, miss };
+  const seenId = nameCause(checker, seen);
+  if (seenId === 'stranded')
+    return { id: seenId, summary: SUMMARIES[seenId], belongsTo: identifyRecovery(run) };
   const story = isOfCluster(scenario, row) && !witness.isOfBaseline ? tellCluster(run, checker, witness) : [];
+  // The trail of an unsynced write shows by itself which loss matters.
+  const needsProof =
+    isPromised && story.length > 0 && !harm && !['unsynced', 'memory', 'register'].includes(`${seenId}`);
+  const cures = needsProof ? findCheapCures(run, checker, witness) : [];
+  const facts = { ...seen, hasCure: cures.length > 0 };
+  const id = nameCause(checker, facts);
   const strong = story.filter(({ weight }) => weight === 'strong');
+  const format = ({ tick, text }: Pick<StoryLine, 'tick' | 'text'>): string => `${tick} ms: ${text}`;
   // The text of a lost write already has its last read, and the last step of a disagreement is its decisive one.
   const steps = isLoss || miss ? strong.slice(0, -1) : strong;
-  const causeId = id ?? identifyByKey(run, row);
-  const summary = id ? SUMMARIES[id] : (witness.summary ?? witness.kind);
+  const isAcknowledged = (disagreement?.write.outcome ?? 'ok') === 'ok';
+  const faultSteps = chooseFaults(run, story, cures[0]?.tick);
+  const powerTicks = run.disks.flatMap((one) =>
+    one.kind === 'power-failure' && one.dropped.length > 0 ? one.tick : [],
+  );
   return {
-    id: causeId,
-    summary,
-    steps: steps.slice(-MAX_STEPS).map(({ tick, text }) => `${tick} ms: ${text}`),
+    id: id ?? identifyByKey(run, row),
+    summary: id ? (isAcknowledged ? SUMMARIES[id] : UNACKNOWLEDGED) : (witness.summary ?? witness.kind),
+    steps: steps.slice(-MAX_STEPS).map(format),
     decisiveStep: isLoss && !harm ? loss.step : miss && strong.at(-1)?.text,
-    // The decisive step of an unsynced write says the same.
-    lostCalls: id === 'unsynced' && loss.step ? undefined : lostCalls,
-    belongsTo: findWiderCause(checker, witness, evidence),
+    lostCalls: faultSteps.filter(({ tick }) => powerTicks.includes(tick)).map(format)[0],
+    ...(!isAcknowledged && { isUnacknowledged: true }),
+    faults: faultSteps.map(format),
+    evidence:
+      story.length > 0 && id !== 'memory'
+        ? collectEvidence(run, checker, witness, story, QUOTED_LINES)
+        : undefined,
+    cures: cures.map(({ text }) => text),
+    belongsTo: findWiderCause(checker, witness, facts),
     errors: witness.cause?.length || id === 'memory' ? [] : quoteErrors(run, witness, faults),
   };
+}
+
+/** Returns the faults of the main steps, or else the first ones, and the power failure of a cure. */
+function chooseFaults(
+  run: Observation,
+  story: readonly StoryLine[],
+  cureTick: number | undefined,
+): readonly Pick<StoryLine, 'tick' | 'text'>[] {
+  const all = story.filter(({ isFault, tick }) => isFault && tick !== cureTick);
+  const cured = joinPeriods(listPeriods(run))
+    .filter(({ condition, from }) => condition === 'crashed' && from.tick === cureTick)
+    .map((period) => tellFault(run, period, 0));
+  const main = [...all.filter(({ weight }) => weight === 'strong'), ...cured];
+  return main.length > 0 ? main.sort((a, b) => a.tick - b.tick) : all.slice(0, MAX_OTHER_FAULTS);
+}
+
+/** The budget counts events instead of time, so that the report does not depend on the machine. `explain` has no such limit. */
+function findCheapCures(run: Observation, checker: string, witness: TraceWitness): readonly Cure[] {
+  let runsLeft = Math.min(MAX_RERUNS, MAX_RERUN_EVENTS / (run.events.length + run.disks.length));
+  const hasLoss = run.disks.some((event) => event.kind === 'power-failure' && event.dropped.length > 0);
+  if (!hasLoss || runsLeft < MIN_RERUNS) return [];
+  return beginReruns(run, checker, witness, () => --runsLeft >= 0)?.findCures() ?? [];
 }
 
 function identifyRecovery(run: Observation): string | undefined {
@@ -80,7 +126,7 @@ function findSoleHarm({ scenario: { acts } }: Observation, faults: readonly Faul
   return undefined;
 }
 
-function collectEvidence(run: Observation, witness: TraceWitness, faults: readonly FaultPeriod[]): Evidence {
+function collectFacts(run: Observation, witness: TraceWitness, faults: readonly FaultPeriod[]): Evidence {
   const { baseline, roundLimits } = run.scenario;
   const writeTick = witness.events[0]?.tick ?? Infinity;
   const stops = faults.filter(({ kind }) => kind === 'down' || kind === 'stopped');
@@ -105,13 +151,13 @@ function findWiderCause(checker: string, { events }: TraceWitness, evidence: Evi
   const { harm, step, removalTick = Infinity, ...facts } = evidence;
   const powerLoss = POWER_LOSSES.find((id) => id === nameCause('acknowledged-writes', facts));
   if (harm === 'lost-disk') return powerLoss ? undefined : (nameCause(checker, facts) ?? checker);
-  // A store that misses such a write after a mere kill does not depend on the lost change.
+  // Without a rerun, the same failure has that cause.
   if (nameCause(checker, evidence) === 'change-lost') return 'unrestored';
   // A loss shows only as a stale read if the final reads fail, or if the key is written again.
   return checker === 'register' && step && removalTick < (events.at(-1)?.tick ?? 0) ? powerLoss : undefined;
 }
 
-/** Returns the last error that a host has printed up to the failure, and the last one between two hosts. */
+/** Returns the last error between two hosts up to the failure. */
 function quoteErrors(
   { scenario, events, sockets }: Observation,
   witness: TraceWitness,
@@ -128,16 +174,5 @@ function quoteErrors(
       (event.kind !== 'error' || (event.tick > startTick && event.tick < calmUntil))
     )
       watch.record(event);
-  const log = events
-    .flatMap((event) =>
-      event.kind === 'noted' && event.note.kind === 'said' && event.tick >= startTick && event.tick <= endTick
-        ? [event.note.text]
-        : [],
-    )
-    .filter((text) => !(isErrorLine(text) && isUsualError(scenario, text)));
-  const printed = findLastError(log);
-  const [peers] = watch.quotePeerErrors(new TraceIndex(), createWording(scenario));
-  return [printed && `the store prints: ${completeCause([printed], log)}`, peers].flatMap(
-    (text) => text ?? [],
-  );
+  return watch.quotePeerErrors(new TraceIndex(), createWording(scenario)).slice(0, 1);
 }

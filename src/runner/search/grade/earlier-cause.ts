@@ -32,7 +32,9 @@ const RUNS = { planned: 4, mixed: 16, unpromised: 2 };
 export function hasSameCause(earlier: EarlierFailure, now: RunFailure): boolean {
   const { diagnosis, key, checker, ofOtherRelease } = earlier;
   const [id, newId] = [diagnosis?.id ?? checker, now.diagnosis?.id];
-  if (id === newId || hasShortKey(now, id)) return true;
+  // These two differ only in whether a rerun was made.
+  const areUnrestored = [id, newId].every((one) => one === 'unrestored' || one === 'change-lost');
+  if (id === newId || areUnrestored || hasShortKey(now, id)) return true;
   if (!ofOtherRelease) return false;
   // A cause that has been split keeps its ID before a colon.
   return [now.key, ...now.releasedKeys.slice(1)].includes(key) || newId?.startsWith(`${id}:`) === true;
@@ -43,7 +45,11 @@ export class EarlierCause {
   /** Where this grading looks for each failure. Those of rows that are left out have no place. */
   readonly places: (DueRun & { readonly earlier: EarlierFailure })[] = [];
   /** The failures of this grading that have this cause. */
-  readonly seen: { readonly row: Row; readonly failure: RowFailure }[] = [];
+  readonly seen: {
+    readonly row: Row;
+    readonly failure: RowFailure;
+    readonly hasSavedFaults?: boolean | undefined;
+  }[] = [];
   readonly #runs: (DueRun & { readonly isClean: boolean })[] = [];
 
   constructor(failures: readonly EarlierFailure[]) {

@@ -9,7 +9,6 @@ import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { adviseDeletes, omitsDeletes } from '../../../sim/scenario/scenario.ts';
 import { exploreRounds, NO_MOMENT } from '../explore/rounds/explore-rounds.ts';
 import type { Trial, TrialResult } from '../explore/trial.ts';
-import { withCrashPoint } from './blame-crash-point.ts';
 import { chooseSituations, FIRST_ROWS, findIdleChoice, sortByLikelyFailure } from './choose-rows.ts';
 import type { DueRun, EarlierCause } from './earlier-cause.ts';
 import type { Grader, GradingOptions } from './grader.ts';
@@ -26,8 +25,6 @@ const [MIN_MIXED_RUNS, MIN_AIMED_RUNS] = [3, 5];
 export const CONFIRMING_RUNS = 8;
 /** The share of the remaining time that goes to more seeds. The rest goes to aimed runs. */
 const SEED_SHARE = 1 / 4;
-/** So many causes get further runs that look for their crash points. */
-const MAX_BLAMED_CAUSES = 2;
 const NO_TIME = 'no time was left for aimed runs; raise --time';
 
 export class StoreGrading {
@@ -45,14 +42,12 @@ export class StoreGrading {
   readonly #options: GradingOptions;
   readonly #limits: RoundLimits;
   readonly #runner: RowRunner;
-  #blamedCount = 0;
 
   constructor(scenario: Scenario, options: GradingOptions) {
     this.scenario = scenario;
     this.#options = options;
     this.#limits = must(scenario.roundLimits, 'rounds');
-    if (scenario.baseline?.failover === 'none')
-      this.remarks.push(`the store has no failover: ${NO_FAILOVER}`);
+    if (scenario.baseline?.failover === 'none') this.remarks.push(`in the baseline, ${NO_FAILOVER}`);
     // The rows keep no scripted request beyond the set-up.
     if (!scenario.baseline?.obstacle && omitsDeletes({ ...scenario, acts: [] }))
       this.remarks.push(`deletes were not tested: the workload sends no delete${adviseDeletes(scenario)}`);
@@ -108,7 +103,6 @@ export class StoreGrading {
     await this.#fillPromised(rows.filter(isUrgent));
     await this.#fillPromised(rows);
     if (!budget.isStopped) this.#options.onPromisedDone?.();
-    await this.#blameCrashPoints();
     await this.#playTwice(calm);
     await this.#finishSearch([...rows.filter(({ situation }) => !situation.plan), ...this.savedMixtures]);
     await this.#fill(rows.filter(({ situation }) => situation.after === undefined));
@@ -119,7 +113,6 @@ export class StoreGrading {
       await this.#addSeeds(this.leftOut ? budget : new Budget(SEED_SHARE * budget.leftMs, signal));
     if (!this.leftOut) await this.#mixSurvived();
     if (!this.leftOut && seedCount === undefined) await this.#aimFaults();
-    await this.#blameCrashPoints();
   }
 
   async #fillPromised(rows: readonly Row[]): Promise<void> {
@@ -147,23 +140,6 @@ export class StoreGrading {
       if (due.length === 0) return;
       await this.#runner.run(due.filter((run) => run === due.find(({ row }) => row === run.row)));
     }
-  }
-
-  /** Only the failure with which the report describes a bug needs its point. */
-  async #blameCrashPoints(): Promise<void> {
-    const { graders, budget, fillsTable, onBegin } = this.#options;
-    const ids = new Set<string>();
-    for (const row of this.shownRows.filter(({ situation }) => situation.isPromised))
-      for (const [index, { crashes, ...failure }] of row.failures.entries()) {
-        const { diagnosis, breaksPromise, isAccepted } = failure;
-        if (!diagnosis || !breaksPromise || isAccepted || ids.has(diagnosis.id)) continue;
-        ids.add(diagnosis.id);
-        const isOver = fillsTable ? budget.isStopped : budget.isSpent;
-        if (!crashes || isOver || this.#blamedCount++ >= MAX_BLAMED_CAUSES) continue;
-        onBegin?.(row, 'blame');
-        const { summary } = await must(graders[0], 'a worker').blame(crashes);
-        row.failures[index] = { ...failure, diagnosis: withCrashPoint(diagnosis, summary) };
-      }
   }
 
   async #playTwice(row: Row): Promise<void> {

@@ -5,7 +5,6 @@ import type { RoundChoice } from '../../../sim/nemesis/plan/expand.ts';
 import type { Expectation } from '../../../sim/scenario/expectation.ts';
 import type { AcceptedKeys } from '../accepted/accepted-keys.ts';
 import type { Trial } from '../explore/trial.ts';
-import type { CrashEvidence } from './blame-crash-point.ts';
 import type { EarlierCause } from './earlier-cause.ts';
 import type { AimedResult, RunGrade } from './graded-run.ts';
 import type { FailureMark, Row, SavedFailure } from './row.ts';
@@ -18,6 +17,8 @@ export interface RowTask {
   readonly trial?: Trial | undefined;
   /** Such a run must not overwrite a finding of the table. */
   readonly isRetry?: boolean;
+  /** Whether the scenario promises its faults. */
+  readonly isPromised?: boolean;
   /** These need not be saved again. */
   readonly known: readonly FailureMark[];
 }
@@ -25,13 +26,14 @@ export interface RowTask {
 export interface RowResult {
   readonly grade: RunGrade;
   readonly failures: readonly SavedFailure[];
+  /** Set if the run has repeated the very faults of an earlier finding. */
+  readonly hasSavedFaults?: boolean;
 }
 
 /** Does one task at a time. */
 export interface Grader {
   runRow(task: RowTask): Promise<RowResult>;
   runTrial(trial: Trial, choice: RoundChoice, expectations: readonly Expectation[]): Promise<AimedResult>;
-  blame(evidence: CrashEvidence): Promise<{ readonly summary: string | undefined }>;
 }
 
 export interface GradingOptions {
@@ -47,7 +49,7 @@ export interface GradingOptions {
   readonly signal: AbortSignal | undefined;
   readonly accepted: AcceptedKeys;
   readonly earlier: readonly EarlierCause[];
-  readonly onBegin?: ((row: Row, work: 'own' | 'saved' | 'blame') => void) | undefined;
+  readonly onBegin?: ((row: Row, work: 'own' | 'saved') => void) | undefined;
   readonly onRun: (row: Row) => void;
   readonly onPromisedDone?: (() => void) | undefined;
 }

@@ -37,7 +37,8 @@ export class RowRunner {
       const known = searched.some((place) => place.row === row) ? [] : row.marks;
       const task = this.#beginRun(run);
       const isRetry = task.isRetry || neededFiles.includes(`${task.name}-${task.seed}.yaml`);
-      return grader.runRow({ ...task, known, isRetry });
+      const result = await grader.runRow({ ...task, known, isRetry, isPromised: row.situation.isPromised });
+      return { ...result, hasSavedFaults: task.trial?.rounds?.kind === 'repeated' };
     };
     await runInOrder(runs, {
       workers: graders.map((grader) => (run: DueRun) => runRow(grader, run)),
@@ -74,13 +75,13 @@ export class RowRunner {
     };
   }
 
-  addResult({ row, saved }: DueRun, { grade, failures }: RowResult): void {
+  addResult({ row, saved }: DueRun, { grade, failures, hasSavedFaults }: RowResult): void {
     const { earlier, accepted, onRun } = this.#options;
     const found = failures.map((one) => {
       const causes = earlier.filter((cause) => cause.failures.some((old) => hasSameCause(old, one)));
       const distinction = saved || causes.some(({ isConfirmed }) => !isConfirmed) ? 'cause' : 'key';
       const failure = row.addFailure({ ...one, isRetried: saved !== undefined }, accepted, distinction);
-      for (const { seen } of causes) seen.push({ row, failure });
+      for (const { seen } of causes) seen.push({ row, failure, hasSavedFaults });
       return failure;
     });
     if (row.shortRun === 'running') row.addShortRun(grade, found);

@@ -9,7 +9,6 @@ import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { Coverage } from '../../run/recovery/coverage.ts';
 import { addCoverage } from '../../run/recovery/coverage.ts';
 import type { AcceptedKeys } from '../accepted/accepted-keys.ts';
-import type { CrashEvidence } from './blame-crash-point.ts';
 import type { Column } from './checks.ts';
 import { COLUMNS, findColumn, findPromise, getReadChecker, listModels } from './checks.ts';
 import type { RunGrade } from './graded-run.ts';
@@ -23,8 +22,6 @@ export interface SavedFailure extends RunFailure {
   readonly steps: readonly { readonly tick: number; readonly text: string }[];
   /** The run for the page, compressed. */
   readonly timeline: string;
-  /** Set if more runs may find a crash point that has caused it. */
-  readonly crashes?: CrashEvidence | undefined;
   /** Whether only saved faults have shown it. */
   readonly isRetried?: boolean;
 }

@@ -5,6 +5,7 @@ import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { isAtomicKind } from '../../../sim/scenario/workload.ts';
 import { identifyRow } from '../../explain/identity/failures.ts';
 import type { Observation } from '../../explain/observe-run.ts';
+import type { Evidence } from '../../explain/trail/evidence.ts';
 import type { JudgedRow } from '../../run/judge.ts';
 import type { RunVerdicts } from '../../run/judge-run.ts';
 import { formatChoice, withRowFirst } from '../accepted/choose-failure.ts';
@@ -16,15 +17,20 @@ export interface Diagnosis {
   /** The same for failures that seem to have one cause. */
   readonly id: string;
   readonly summary: string;
-  /** Only if `summary` names a crash point. */
-  readonly generalSummary?: string;
-  /** For a loss: what has removed the last copy. For a disagreement: which host lacks which write, and why. */
+  /** For a loss: which host has first lost its copy. For a disagreement: which host lacks which write, and why. */
   readonly decisiveStep?: string | undefined;
-  /** The calls on files that the decisive power failure has lost. */
+  /** The first of `faults` in which a power failure has lost changes. Only `cures` says whether that matters. */
   readonly lostCalls?: string | undefined;
+  /** Set for a disagreement about a write that was never acknowledged. */
+  readonly isUnacknowledged?: boolean;
+  /** The faults among the main steps. */
+  readonly faults?: readonly string[];
+  readonly evidence?: Evidence | undefined;
+  /** The lost changes with which a rerun has passed. */
+  readonly cures?: readonly string[];
   /** The cause that explains this failure as well, if the store has it: the same after a kill, or a host that does not start. */
   readonly belongsTo?: string | undefined;
-  /** The main steps, and the store's own errors. */
+  /** The main steps, and the last error between two hosts. */
   readonly steps?: readonly string[];
   readonly errors?: readonly string[];
 }

@@ -44,17 +44,12 @@ function run(t, bug, faults) {
 }
 
 const CASES = {
-  'never received it': [
-    {},
-    [OUTAGE],
-    'convergence:unreceived',
-    /never received such a message\. The fault during that write: the process of db2 ends/,
-  ],
+  'never received it': [{}, [OUTAGE], 'convergence:unreceived', /never received such a message$/],
   'did not apply it': [
     { skips: SKIPS },
     [put(200, FIRST)],
     'convergence:unapplied',
-    /received the value from db1 .* db2 had no fault$/,
+    /received the value from db1 .* never seen to serve it$/,
   ],
   'did not apply it, well before a restart': [
     { skips: SKIPS },
@@ -80,7 +75,7 @@ const CASES = {
     { loads: false },
     ['{ at: 600, kill: db2, until: 610 }'],
     'convergence:lost',
-    /is still in log, but the host does not serve it after a restart/,
+    /and last in log, but the host does not serve it after a restart/,
   ],
   'gets only encoded messages': [
     { code: "[...text].reverse().join('')" },
@@ -98,11 +93,32 @@ for (const [title, [bug, faults, cause, sentence]] of Object.entries(CASES))
     t.regex(decisiveStep, sentence);
     const stacks = story.lines.flatMap(({ stops = [] }) => stops.filter(({ role }) => role));
     t.deepEqual([...new Set(stacks.map(({ host }) => host))], [2]);
-    t.regex(formatSaveCommand('x.yaml', 1, story), new RegExp(`--step ${story.lines.length} `));
+    const number = /--step (\d+)/.exec(formatSaveCommand('x.yaml', 1, story))[1];
+    t.like(
+      story.lines[number - 1],
+      bug.syncs ? { isFault: true, stops: [{ host: 2 }] } : { text: decisiveStep },
+    );
   });
 
 test('of several missed writes, the earliest is told', async (t) => {
   const read = '{ at: 100, operation: { read: x, workload: true } }';
   const { decisiveStep } = await run(t, { skips: SKIPS }, [read, put(200, FIRST, 'y'), put(300, SECOND)]);
   t.regex(decisiveStep, /lacks the write to y of \d+ ms, although it has later writes/);
+});
+
+test('a write that was never acknowledged blames neither side, and leads to the only host that serves it', async (t) => {
+  const store = formatStore({}).replace(
+    '  for (const host',
+    "  if (key === 'x') return new Promise(() => {});\n$&",
+  );
+  const rest = `timeFrom: ready\nheal: 2000\nfaults: [${put(200, FIRST)}]`;
+  const { summary, decisiveStep, story } = await runFailure(
+    t,
+    'convergence',
+    formatStoreScenario({ hosts: 3, rest }),
+    store,
+  );
+  t.is(summary, 'the hosts disagree about a write that was never acknowledged');
+  t.regex(decisiveStep, /never acknowledged; it is served by db1, and not by db2 and db3$/);
+  t.like(story.lines.at(-1).stops, [{ host: 1, role: 'read' }]);
 });

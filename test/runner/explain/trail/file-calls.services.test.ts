@@ -20,30 +20,27 @@ test('an unsynced rename is listed with both names, and the cause names it', asy
   );
   const { table, lostCalls } = await run(t, store);
   t.regex(table, /write \| next, .* \| synced\nrename \| next to log \| LOST: the folder was not yet synced/);
-  t.regex(
-    lostCalls,
-    /on db1, a power failure loses the rename of next to log \(the folder was not yet synced\)$/,
-  );
+  t.regex(lostCalls, /db1 loses the unsynced rename to log.*, which held it$/);
 });
 
-test('an unsynced index is the cause, although it never holds the value', async (t) => {
+test('an unsynced index is listed, although it never holds the value', async (t) => {
   const store = `${withWrite("fs.writeSync(index, key + ' ')")}
 const index = fs.openSync('index', 'a'), indexed = fs.readFileSync('index', 'utf8').split(' ');
 fs.fsyncSync(index);
 for (const key of values.keys()) if (!indexed.includes(key)) values.delete(key);`;
   const { id, table, lostCalls } = await run(t, store);
-  t.is(id, 'change-lost');
+  t.is(id, 'unrestored');
   t.regex(
     table,
     /write \| log, \d+ bytes \| synced\nwrite \| index, \d+ bytes \| LOST: the file was not synced/,
   );
-  t.regex(lostCalls, /loses a write to index \(the file was not synced\)$/);
+  t.regex(lostCalls, /loses \d+ bytes of index/);
 });
 
 test('the lost lines of a log of messages are neither listed nor blamed', async (t) => {
   const store = `${withWrite("fs.appendFileSync('server.log', '12:00:00 stored')")} values.clear();`;
-  const { id, table, lostCalls } = await run(t, store);
-  t.deepEqual([id, lostCalls], ['unrestored', undefined]);
+  const { id, table } = await run(t, store);
+  t.is(id, 'unrestored');
   t.regex(table, /write \| log/);
   t.notRegex(table, /server.log/);
 });
@@ -51,7 +48,9 @@ test('the lost lines of a log of messages are neither listed nor blamed', async 
 test('the loss of an unfinished second copy is not blamed', async (t) => {
   const store = `${LOG_STORE} values.clear();
 if (!fs.statSync('log').size) setTimeout(() => fs.writeFileSync('next', fs.readFileSync('log')), 997);`;
-  t.like(await run(t, store), { id: 'unrestored', lostCalls: undefined });
+  const { summary, evidence } = await run(t, store);
+  t.regex(summary, /reaches a file, but is missing/);
+  t.regex(evidence.copies[0], /last seen in log$/);
 });
 
 test('of several kills, the one after the removal of the value is shown, and it loses no call', async (t) => {
@@ -75,4 +74,17 @@ fs.writeFileSync('next', 'a'); fs.renameSync('next', 'owner'); fs.fsyncSync(fs.o
   const { steps, table } = await run(t, store, faults, 'recovery');
   t.regex(steps.join('\n'), /power fails on db1.*\n.*no owner/);
   t.regex(table, /write \| next, 1 byte \| LOST: the file was not synced/);
+});
+
+test('a host that stays down is also told from the power failure before its first exit', async (t) => {
+  const store = `${withWrite("fs.appendFileSync('count', '+')")}
+const isMarked = fs.existsSync('mark');
+if (values.size > 0 && !isMarked) console.log('count is behind'), fs.writeFileSync('mark', '', { flush: true }), process.exit(1);
+if (isMarked && fs.readFileSync('starts', { flag: 'a+' }).length) process.exit(2);
+if (isMarked) fs.writeFileSync('starts', '+', { flush: true });`;
+  const faults = `{ at: 200, crash: db1, unsynced: lost, until: 210 }, ${CRASH}`;
+  t.regex(
+    (await run(t, store, faults, 'recovery')).faults.join('\n'),
+    /^2\d\d ms: power fails.*\n.* for the first time, and prints: count is behind\n10\d\d ms: power fails/,
+  );
 });

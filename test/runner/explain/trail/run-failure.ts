@@ -11,5 +11,10 @@ export async function runFailure(t, checker, scenario, store) {
   const { failures } = await runInMacrotask(() => runGraded(build(1)));
   const failure = failures.find((one) => one.checker === checker);
   const row = failure.run.outcome.judged.rows.find((one) => one.checker === checker);
-  return { ...diagnose(failure), story: explainFailure(failure.run, row, row.witness) };
+  return {
+    ...diagnose(failure),
+    failure,
+    witness: row.witness,
+    story: explainFailure(failure.run, row, row.witness),
+  };
 }

@@ -113,7 +113,7 @@ while True:
   const text = formatCluster('', POWER_FAILURE, 'command: python3 store.py').replace('hosts: 3', 'hosts: 1');
   t.regex(
     await tell(t, text, { 'store.py': store }),
-    /db1 writes it to pages, without a sync\ndb1 acknowledges.*\n.*db1 loses 4 kB of pages, which held it/,
+    /db1 writes it to pages through a mapping, at an unknown time up to now, without a sync\ndb1 acknowledges.*\n.*db1 loses 4 kB of pages, which held it/,
   );
 });
 
@@ -256,7 +256,7 @@ faults: [{ at: 50, kill: db2, until: 60 }, { at: 900, crash: db2, unsynced: lost
   t.regex(story, /the last success: .* to db2/);
   t.regex(
     story,
-    /db2 writes to term\n(?:.*\n)?power fails on db2 until 9\d\d ms; db2 loses 1 byte of term\ndb2 prints: empty at \d+\ndb2 exits with code 1; .* \d+ more times$/,
+    /power fails on db2 until 9\d\d ms; db2 loses 1 byte of term\ndb2 prints: empty at \d+\ndb2 exits with code 1; .* \d+ more times$/,
   );
   t.notRegex(story, /process of db2/);
 });
@@ -265,7 +265,7 @@ test('the story of starts that take long to fail has the kill before them', asyn
   const store = `if (require('node:fs').existsSync('started')) setTimeout(() => process.exit(1), 5500);
     else { ${CLUSTER_FILES['store.js']} }`;
   const text = formatCluster('', 'baseline: false\nfaults: [{ at: 500, kill: db3, until: 600 }]');
-  t.regex(await tell(t, text, { 'store.js': store }), /the process of db3 ends until 6\d\d ms/);
+  t.regex(await tell(t, text, { 'store.js': store }), /the process of db3 ends; the restart is at 6\d\d ms/);
 });
 
 test('the story of refused writes leads from the last accepted one to the first error', async (t) => {

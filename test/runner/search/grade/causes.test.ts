@@ -32,12 +32,12 @@ test.serial(
     const { folder, write, run, grade, readTable } = createProject(t, LOG_STORE, 'crash');
     t.regex(
       await grade(),
-      /found in "all hosts lose power": a write .* explain .* promised rows are done.*none stale.* Bugs: \(1\) a write is acknowledged before it is synced.* power failure drops the write from log.* status 1/,
+      /found in "all hosts lose power": a write .* explain .* promised rows are done.*none stale.* Bugs: \(1\) a write is acknowledged before any copy is synced.* power failure drops it from log.* status 1/,
     );
     const { rows } = readTable();
     t.regex(await run('grade a.yaml --seeds 1 --rows no-fault'), /could not be checked: a write.* status 0/);
     write('store.js', `${LOG_STORE} // edited`);
-    t.regex(await grade(), /\(1\) still there: a write is acknowledged before/);
+    t.regex(await grade(), /\(1\) the saved faults fail again: a write is acknowledged before/);
     t.deepEqual(
       readTable().rows.map(({ cells }) => cells),
       rows.map(({ cells }) => cells),
@@ -86,27 +86,27 @@ test.serial(
     write(path, JSON.stringify({ stores }));
     t.regex(
       await run('grade a.yaml --fail-fast'),
-      /still there in .* could not be checked: other.* status 1/,
+      /the saved faults fail again, in .* could not be checked: other.* status 1/,
     );
     write('store.js', LOG_STORE.replace('process.env.SYNC', 'true'));
     const [, command] = /check a fix of \(1\): .*?(grade .* --from 3 --rows crash-all)/.exec(said);
-    t.regex(await run(command), /not seen in \d runs: a write.* status 0/);
+    t.regex(
+      await run(command),
+      /not seen in \d runs: a write.* check the other promised rows: .* --from 3 --rows own-rounds .* status 0/,
+    );
     t.deepEqual(readFindings().stores[0].failures, [{ ...other, ofOtherRelease: true }]);
   },
 );
 
-test.serial(
-  'a failed start is printed at once, and its crash point is found after the promised rows',
-  async (t) => {
-    const store = `${LOG_STORE}
+test.serial('a failed start is printed at once, and its entry has the crash point before it', async (t) => {
+  const store = `${LOG_STORE}
 if (fs.existsSync('state')) JSON.parse(fs.readFileSync('state', 'utf8'));
 setInterval(() => fs.writeFileSync('state', '{}'), 130);`;
-    t.regex(
-      await createProject(t, store, 'kill').run('grade a.yaml --seeds 1 --rows kill-all'),
-      /killed": a host does not start again .* are done.* Bugs: .*db1 is killed after it has emptied `state`/,
-    );
-  },
-);
+  t.regex(
+    await createProject(t, store, 'kill').run('grade a.yaml --seeds 1 --rows kill-all'),
+    /killed": a host does not start again .* are done.* Bugs: .*db1 is killed after it has emptied `state`/,
+  );
+});
 
 test.serial('a loss that the scenario expects is called that in the verdict', async (t) => {
   const { grade } = createProject(t, LOG_STORE, 'crash', 'expect: { acknowledged-writes: broken }');
@@ -120,7 +120,7 @@ test.serial(
     const said = await grade();
     t.regex(
       said,
-      /Limits of the design: \(1\) the data is only in memory.* are killed \(1\); all hosts lose power.* db1 stops.* status 1/,
+      /Limits of the design: \(1\) the data is only in memory.* are killed \(1\); all hosts lose power.* was acknowledged by db1.* status 1/,
     );
     t.notRegex(said, /Bugs|begin with/);
     const { file } = readTable().failures.find(({ situation }) => situation === 'all hosts lose power');
@@ -204,15 +204,16 @@ require('node:net').createServer((client) => client.on('error', () => {}).on('da
   }
   client.write((value ? 'OK' : (values[key] ?? 'not found')) + '\\n');
 })).listen(80);`;
-  const { write, run } = createProject(t, store, 'kill, crash');
+  const { folder, write, run } = createProject(t, store, 'kill, crash');
   write(
     'a.yaml',
     `services: { db: { file: store.js, port: 80 } }
 workload: { tcp: { put: '{key} {value}', read: '{key}' } }
 swarm: { rounds: 1, failover: 300, faults: [kill, crash] }`,
   );
+  const [, file] = /explain (\S+).* status 1/.exec(await run('grade a.yaml --seeds 1 --rows crash-all'));
   t.regex(
-    await run('grade a.yaml --seeds 1 --rows crash-all'),
-    /is killed just after it has written to `copy`; after the restart, db1 loses power.* status 1/,
+    (await follow(['explain', file], folder)).stdout.replaceAll(/\s+/g, ' '),
+    /needs the fault at \d+ ms: db1 is killed just after it has written to `copy`.* needs the fault at \d+ ms: db1 loses power.* passes if .* of copy/,
   );
 });

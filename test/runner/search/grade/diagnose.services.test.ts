@@ -12,8 +12,9 @@ test("a diagnosis quotes the store's own error, and the error between its hosts"
     if (isWrite) { values.set(key, body); await fetch('http://db2/copy'); return send(200); }`;
   const { build } = loadCluster(t, formatHooked({}), { 'store.js': formatStore(hook) });
   const { failures } = await runInMacrotask(() => runGraded(build(1)));
-  const { errors } = diagnose(failures.find(({ checker }) => checker === 'register'));
-  t.regex(errors.join('\n'), /prints: KeyError: 'peer'\nGET \/copy from db. to db2:80 gets 404 no route/);
+  const { errors, evidence } = diagnose(failures.find(({ checker }) => checker === 'register'));
+  t.regex(evidence.output.join('\n'), /db2 .* \| KeyError: 'peer'/);
+  t.regex(errors.join('\n'), /GET \/copy from db. to db2:80 gets 404 no route/);
 });
 
 test('a store that loses its old keys after a fault is not taken for a cache', async (t) => {
@@ -57,12 +58,12 @@ for (const fault of ['kill: db1', 'crash: db1, unsynced: lost'])
     const { failures } = await runMeasured(t, formatStoreScenario({ env: 'SYNC: on', rest }), {
       'store.js': LOG_STORE + compaction,
     });
-    const { id, decisiveStep } = diagnose(failures[0]);
+    const { id, evidence } = diagnose(failures[0]);
     t.is(id, 'removed');
-    t.regex(decisiveStep, fault.startsWith('crash') ? /drops the write from next/ : /log is truncated/);
+    t.regex(evidence.copies[0], fault.startsWith('crash') ? /drops it from next/ : /log is truncated/);
   });
 
-test('behind a proxy, the cause names the last holder, and no error that the baseline had', async (t) => {
+test('behind a proxy, the cause has the stops of both holders, and no error that the baseline had', async (t) => {
   const hook = `console.log('Error: no metrics');
     if (me === 'front1') {
       const call = (host) => fetch('http://' + host + key, { method: request.method, body: body || undefined }).then((reply) => reply.text());
@@ -77,9 +78,9 @@ faults: [{ at: 300, kill: db2, until: 310 }, { at: 400, kill: db1, until: 410 }]
 heal: 500
 recovery: 1500`;
   const { failures } = await runMeasured(t, text, { 'store.js': formatStore(hook) });
-  const { decisiveStep, ...diagnosis } = diagnose(failures[0]);
+  const { faults, ...diagnosis } = diagnose(failures[0]);
   t.like(diagnosis, { id: 'unwritten', errors: [] });
-  t.regex(decisiveStep, /db1 stops as the last of db1 and db2/);
+  t.regex(faults.join(), /process of db2 ends.*process of db1 ends/);
 });
 
 test('a restart is not blamed for a write that was gone before', async (t) => {
@@ -121,9 +122,9 @@ for (const hosts of [1, 2])
     const rest = `timeFrom: ready\nheal: 1500
 faults: [{ at: 1000, until: 1100, crash: all, unsynced: lost }]`;
     const { failures } = await runMeasured(t, formatStoreScenario({ hosts, rest }), { 'store.js': store });
-    const { id, decisiveStep } = diagnose(failures[0]);
+    const { id, evidence } = diagnose(failures[0]);
     t.is(id, 'file-lost');
-    t.regex(decisiveStep, /a power failure drops the write from log/);
+    t.regex(evidence.copies[0], /a power failure drops it from log/);
   });
 
 test('a host that refuses one key is not said to have stopped serving reads', async (t) => {
@@ -162,7 +163,7 @@ test('a write that stays in a file is said to be there', async (t) => {
   });
   t.regex(
     diagnose(failures[0]).decisiveStep,
-    /miss a write to k\w+, although it was last seen in the files of db1$/,
+    /the write to k\w+ is acknowledged .* last seen in the files of db1, which stops at 4\d\d ms$/,
   );
 });
 

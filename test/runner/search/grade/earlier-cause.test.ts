@@ -1,6 +1,7 @@
 /** A second grading, with results that the tests make up. */
 
 import test from 'ava';
+import { listCauses } from '../../../../src/runner/report/grade/causes.ts';
 import { EarlierCause, hasSameCause } from '../../../../src/runner/search/grade/earlier-cause.ts';
 import { withScripts } from '../../../../src/sim/nemesis/interpreter.ts';
 import { failure, grade, TESTED } from './mock-grading.ts';
@@ -53,6 +54,12 @@ test("a failure that the row's own run shows too is listed once, and not as retr
     failures.map(({ retried }) => retried),
     [false],
   );
+});
+
+test('a report says whether the saved faults fail again, or only another run has the same symptom', async (t) => {
+  const getTitle = async (kill) => listCauses(await regrade([[found('kill')]], { kill }))[0].title;
+  t.regex(await getTitle({ failures: [loss()] }), /the saved faults fail again/);
+  t.regex(await getTitle(({ trial }) => !trial && { failures: [loss()] }), /the same symptom in another run/);
 });
 
 test('a row with earlier findings comes first, and its runs count for all its causes', async (t) => {

@@ -51,7 +51,6 @@ export async function grade(
     options = {},
     baseline = {},
     runTrial = passTrial,
-    blame,
     earlier = [],
     readFinding,
     ...file
@@ -65,7 +64,7 @@ export async function grade(
     return { failures, grade: { ...PASSED, passed, ...rest } };
   };
   const grading = new StoreGrading(scenario, {
-    graders: [{ runRow, runTrial, blame }],
+    graders: [{ runRow, runTrial }],
     firstSeed: 1,
     budget: new Budget(0),
     fillsTable: true,

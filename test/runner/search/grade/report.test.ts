@@ -18,7 +18,7 @@ test('the notes name a missing failover, both ends of a long cause, and the firs
   const { report } = await grade({ kill: down, crash: down }, { baseline: { failover: 'none' } });
   t.regex(
     formatGradeReport(report, '', PLAIN).join('\n'),
-    /has no failover.*a host loses power \(2\)\n.*first; .{200,400}fatal\n/s,
+    /in the baseline, no write succeeded.*a host loses power \(2\)\n.*first; .{200,400}fatal\n/s,
   );
 });
 

@@ -88,7 +88,7 @@ test('a row goes on with its crash points while it makes progress, and names tho
   const crashPoints = [point('a', all), point('b', all, false), point('c', ['lost'])];
   const { row, remarks } = await grade({ 'crash-all': { crashPoints, mappedFiles: ['data.mdb'] } });
   t.like(row['crash-all'], { runs: 2, crashPoints: { tried: ['a', 'b'], partial: ['b'], untried: ['c'] } });
-  t.regex(remarks.join(), /at 2 of 3 crash points, 1 of them with only some hosts.*mapping of data.mdb/);
+  t.regex(remarks.join(), /at 2 of 3 crash points; at 1 of these, only some hosts.*mapping of data.mdb/);
 });
 
 test('the rows share their crash points but not their tries, and name a rename that is left', async (t) => {
@@ -109,20 +109,6 @@ test('a row without a star ends at its first loss, and claims nothing that needs
     cells: { writes: { verdict: 'failed' }, recovery: { verdict: 'unchecked' } },
   });
   t.is((await grade({})).row.lost.runs, 3);
-});
-
-test('a bug is reported before the runs that look for its crash point, which follow the promised rows', async (t) => {
-  const order: string[] = [];
-  const diagnosis = { id: 'removed', summary: 'anywhere' };
-  const result = { failures: [{ ...LOST.failures[0], diagnosis, crashes: {} }] };
-  const blame = async () => order.push('blame') && { summary: 'at a point' };
-  const options = { onPromisedDone: () => order.push('done') };
-  const { failures } = await grade({ 'kill-all': result, 'crash-all': result }, { blame, options });
-  t.deepEqual(order, ['done', 'blame']);
-  t.deepEqual(
-    failures.map((one) => one.diagnosis),
-    [{ id: 'removed', summary: 'at a point', generalSummary: 'anywhere' }, diagnosis],
-  );
 });
 
 test('a loss after plain restarts saves the runs with crash points, unless it is accepted', async (t) => {

@@ -1,0 +1,27 @@
+import { readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import test from 'ava';
+import { createGradeExecutor, toGrader } from '../../../../src/runner/drive/grade-tasks.ts';
+import { loadCluster } from '../../../systems/services/small-cluster.ts';
+import { formatStore } from '../../baseline/hooked-store.ts';
+
+test('a finding checks only the promises and its own failure, so one that breaks no promise has its own file', async (t) => {
+  // The hosts share nothing, so reads are stale and the hosts disagree.
+  const store = formatStore('if (isWrite) return values.set(key, body), send(200);');
+  const text = `services: { db: { file: store.js, hosts: 2, port: 80, env: { PEERS: '\${peers:{host}}' } } }
+workload: { every: 100 }
+baseline: false
+swarm: { rounds: 1, failover: 300, busy: false, faults: [pause] }
+recovery: 1000`;
+  const testcase = loadCluster(t, text, { 'store.js': store });
+  const grader = toGrader(
+    createGradeExecutor(testcase, 1),
+    testcase.file,
+    join(dirname(testcase.file), 'out'),
+  );
+  const { failures } = await grader.runRow({ name: 'own-rounds', seed: 1, known: [] });
+  const read = (name) => readFileSync(failures.find(({ checker }) => checker === name).file, 'utf8');
+  t.notRegex(read('convergence'), /register: /);
+  t.regex(read('register'), /register: linearizable/);
+  t.regex(read('register'), /key: register/);
+});
