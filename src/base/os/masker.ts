@@ -13,7 +13,7 @@ export const URL_PASSWORD = /(:\/\/[^\s/:@]*:)([^\s/]+)(?=@)/g;
 const PATTERNS: readonly RegExp[] = [
   URL_PASSWORD,
   // The same in a text that was cut before the `@`. Digits alone are a port.
-  /(:\/\/[^\s/:@]*:)(?!\d*…)[^\s/@…]+(?=…)/g,
+  /(:\/\/[^\s/:@]*:)(?!\d*\u2026)[^\s/@\u2026]+(?=\u2026)/g,
   // `"password":"x"`, also inside a JSON string, and `password = 'x'`.
   new RegExp(
     String.raw`((?:${PASSWORD}|authorization)(?:\\?["'])?\s*(?:=>?|:)\s*(\\?["'\x60]))(?:(?!\2|${KEY_TAG})(?:\\.|[^\\\n\x1b]))+`,
