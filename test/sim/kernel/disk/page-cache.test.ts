@@ -9,6 +9,7 @@ function findCauses(laterOffset: number): readonly string[] {
     inspect: () => ignore,
     report: ignore,
     reportFailedSync: ignore,
+    listRescued: () => [],
     reportPowerFailure: (lost) => causes.push(...lost.values()),
   };
   const cache = new PageCache(
