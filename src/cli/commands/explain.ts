@@ -36,10 +36,7 @@ export const explainCommand = defineCommand({
           'up to 200; for services and own nodes, 0',
         ),
       )
-      .option(
-        'time',
-        textFlag('services: time limit for reruns, and for shrinking; 0 skips both', '2m and 10s'),
-      )
+      .option('time', textFlag('services: time limit for shrinking; if given, also for reruns', '10s'))
       .option('report', textFlag('folder for report.html', 'folder of the run'))
       .option('snapshot', snapshotFlag)
       .epilogue(

@@ -49,6 +49,6 @@ export function printReruns(
     ...lines.flatMap((line) => wrapText(`– ${line}`, '  ', '    ')),
     ...formatFileCalls({ fileCalls }, paint),
   ]);
-  if (stop) printStacks(file, scenario, [{ stops: [stop] }], paint, () => `${stop.tick} ms`);
+  if (stop) printStacks(file, scenario, [{ stops: [stop] }], paint, `${stop.tick} ms`);
   return reruns.run.scenario;
 }

@@ -18,13 +18,16 @@ const MAX_FRAME_LENGTH = 150;
 const LIBRARY_FRAME =
   /^(?:void )?(?:_|(?:runtime|syscall|internal|os|net|bufio|io|sync|time|fmt|log|java|jdk|sun)[./]|<?(?:std|core|alloc)::)|\((?:\.\.\/sysdeps|\.\/(?:nptl|libio|stdio-common)|\/rustc|library|\/usr\/include)\//;
 
-/** Prints the stacks at the decisive steps of a story. Each takes another run up to its step. */
+/**
+ * Prints the stacks at the decisive steps of a story. Each takes another run up to its step.
+ * @param label set for a moment that is no step. The remarks on stacks then stand above already
+ */
 export function printStacks(
   file: string,
   scenario: Scenario,
   lines: readonly Pick<StoryLine, 'stops'>[],
   paint: Paint,
-  getLabel = (index: number): string => `step ${index + 1}`,
+  label?: string,
 ): void {
   const { name } = createWording(scenario);
   const printed = new Set<string>();
@@ -48,9 +51,14 @@ export function printStacks(
         stop.role === 'hang' || stop.role === 'refusal'
           ? `the stacks of ${name(stop.host)}, which does not ${stop.role === 'hang' ? 'respond' : 'serve'}`
           : `the stack of ${name(stop.host)} at the ${stop.role}`;
-      out.lines(['', `  ${paint.strong(getLabel(index))}: ${title}`, ...formatStacks(shown, stop, printed)]);
+      out.lines([
+        '',
+        `  ${paint.strong(label ?? `step ${index + 1}`)}: ${title}`,
+        ...formatStacks(shown, stop, printed),
+      ]);
       for (const frames of shown) printed.add(`${frames}`);
     }
+  if (label !== undefined) return;
   if (printed.size > 0)
     out.lines([
       '',

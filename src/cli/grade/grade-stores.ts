@@ -155,7 +155,7 @@ function formatCheck(
     outFolder !== DEFAULT_OUT && `--out ${quotePath(outFolder)}`,
     accepted && `--accepted ${quotePath(accepted)}`,
   ];
-  const purpose = first ? `check a fix of (${first.number})` : 'check the other promised rows';
+  const purpose = first ? `check a fix of (${first.number})` : 'run the promised rows that were left out';
   return first || (table.verdict === 'passed' && rows)
     ? [sanitize(`  ${purpose}: ${words.filter(Boolean).join(' ')}`)]
     : [];

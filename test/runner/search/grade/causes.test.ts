@@ -92,7 +92,7 @@ test.serial(
     const [, command] = /check a fix of \(1\): .*?(grade .* --from 3 --rows crash-all)/.exec(said);
     t.regex(
       await run(command),
-      /not seen in \d runs: a write.* check the other promised rows: .* --from 3 --rows own-rounds .* status 0/,
+      /not seen in \d runs: a write.* run the promised rows that were left out: .* --from 3 --rows own-rounds .* status 0/,
     );
     t.deepEqual(readFindings().stores[0].failures, [{ ...other, ofOtherRelease: true }]);
   },
