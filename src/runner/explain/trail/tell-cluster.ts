@@ -234,9 +234,7 @@ function tellFaults(
     (period) => period.from.tick <= writeTick && run.events[period.from.eventIndex]?.kind === 'clock-changed',
   );
   // A torn record can hide all that is appended after it.
-  const tear = lead?.loss
-    ? undefined
-    : faults.findLast((one) => one.from.tick <= writeTick && isTear(run.scenario, one.halt));
+  const tear = faults.findLast((one) => one.from.tick <= writeTick && isTear(run.scenario, one.halt));
   const suspects = faults.length <= FEW_FAULTS ? faults : [wrongClock, tear];
   return periods
     .filter((period) => period.from.tick <= to.tick)
@@ -258,6 +256,7 @@ function tellFaults(
         period.hosts.includes(host);
       const isDecisive =
         copies.some((copy) => (copy.loss || copy === lead) && isOf(copy)) ||
+        period === tear ||
         dropped.length > 0 ||
         isActive(writeTick) ||
         isActive(to.tick);
