@@ -26,6 +26,9 @@ const FOLLOWED_VALUES = 3;
 const MAX_QUOTES = 3;
 const MAX_QUOTE_LENGTH = 160;
 
+/** After a server error, the last unindented line of a host is quoted even if no word in it reports trouble. */
+export type ErrorCue = { readonly hasServerError?: boolean };
+
 /** On how many hosts a value was seen, at most. Compressed or encrypted bytes hide it. */
 export interface Spread {
   readonly hosts: number;
@@ -155,16 +158,18 @@ export class ClusterWatch implements SocketObserver {
   }
 
   /** Returns the last errors on connections between servers, except the usual ones, and those in their logs. */
-  quotePeerErrors({ lastOutput }: TraceIndex, wording: Wording): readonly string[] {
+  quotePeerErrors({ lastOutput }: TraceIndex, wording: Wording, cue?: ErrorCue): readonly string[] {
     const { name } = wording;
     const errors = this.listPeerErrors(wording).filter((text) => !isUsualError(this.#scenario, text));
-    const lines = this.#servers.flatMap((host) =>
-      (lastOutput.get(host as NodeId) ?? []).flatMap((event) =>
-        event.kind === 'noted' && event.note.kind === 'said' && reportsTrouble(event.note.text)
-          ? [`${name(host)} prints: ${event.note.text}`]
-          : [],
-      ),
-    );
+    const lines = this.#servers.flatMap((host) => {
+      const texts = (lastOutput.get(host as NodeId) ?? []).flatMap((event) =>
+        event.kind === 'noted' && event.note.kind === 'said' ? event.note.text : [],
+      );
+      const last = cue?.hasServerError && texts.findLast((text) => /^\S.*\w/.test(text));
+      return texts.flatMap((text) =>
+        text === last || reportsTrouble(text) ? `${name(host)} prints: ${text}` : [],
+      );
+    });
     const names = [...this.#unknownNames].map(
       (unknown) => `a program looks up ${unknown}, but no host has that name`,
     );

@@ -25,7 +25,7 @@ import { type JudgedRun, judge } from '../run/judge.ts';
 import { listAccesses, readRecovery } from '../run/recovery/judge-recovery.ts';
 import { listIdleFunctions } from '../run/recovery/judge-workload.ts';
 import { closeSimulation } from '../run/simulation.ts';
-import { ClusterWatch, hashErrorKind } from './cluster-watch.ts';
+import { ClusterWatch, type ErrorCue, hashErrorKind } from './cluster-watch.ts';
 import {
   describeHosts,
   describeResponses,
@@ -113,11 +113,12 @@ function* learnCluster(cluster: DrivenCluster, watch: ClusterWatch, needs: Basel
     else if (isErrorLine(event.note.text)) errors.add(hashErrorKind(event.note.text));
   });
   const finalReads = createCensusReads(cluster);
-  const quotePeers = (): readonly string[] => watch.quotePeerErrors(trace, createWording(scenario));
+  const quotePeers = (cue?: ErrorCue): readonly string[] =>
+    watch.quotePeerErrors(trace, createWording(scenario), cue);
   const judgeSoFar = (norm: Norm): JudgedRun => judge({ ...scenario, baseline: { norm } }, events);
-  const stop = (obstacle: Obstacle): Baseline => ({
+  const stop = (obstacle: Obstacle, cue?: ErrorCue): Baseline => ({
     norm: OPEN_NORM,
-    obstacle: { ...obstacle, evidence: [...obstacle.evidence, ...quotePeers()] },
+    obstacle: { ...obstacle, evidence: [...obstacle.evidence, ...quotePeers(cue)] },
     failures: findFailures(scenario, judgeSoFar(OPEN_NORM)).filter(({ checker }) => checker === 'no-panic'),
   });
   const { timeoutTicks } = plan;
@@ -127,7 +128,7 @@ function* learnCluster(cluster: DrivenCluster, watch: ClusterWatch, needs: Basel
   watch.disks.followsChanges = true;
 
   const probed = hasAdapter(scenario) ? undefined : yield* new ResponseProbe(cluster).run();
-  if (probed && 'obstacle' in probed) return stop(probed.obstacle);
+  if (probed && 'obstacle' in probed) return stop(probed.obstacle, probed);
   // Before anything was learned, even a success looked like an error.
   trace.lastErrors.clear();
   const responses = probed?.responses;

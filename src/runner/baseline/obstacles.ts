@@ -11,7 +11,7 @@ import { readResponse } from '../../sim/clients/responses/interpret.ts';
 import type { ProbedKey, ProbedWrite } from '../../sim/clients/responses/learn.ts';
 import { isReadBack, learnPlaces, showsValue } from '../../sim/clients/responses/learn.ts';
 import type { StoreExchange } from '../../sim/clients/responses/response-kind.ts';
-import { getTone, isFreeText } from '../../sim/clients/responses/response-kind.ts';
+import { getTone, isFreeText, SERVER_ERROR } from '../../sim/clients/responses/response-kind.ts';
 import { generalizeText } from '../../sim/clients/responses/templates.ts';
 import { WrittenValues } from '../../sim/clients/responses/written-values.ts';
 import type { LearnedResponses, Obstacle } from '../../sim/scenario/baseline.ts';
@@ -48,6 +48,10 @@ export function explainMissingPort({ writes }: ProbedKey, scenario: Scenario): O
   return { problem: NO_WRITE, evidence: quote(writes), field: ['services', plan.service], advice };
 }
 
+export function isServerError({ response }: StoreExchange): boolean {
+  return response !== undefined && response.status >= SERVER_ERROR;
+}
+
 /** For a key whose value was in no response. */
 export function explainNoValue({ writes, after }: ProbedKey, api: StoreApi | undefined): Obstacle {
   const accepted = writes.findLast(({ response }) => response !== undefined && getTone(response) !== 'error');
@@ -57,7 +61,10 @@ export function explainNoValue({ writes, after }: ProbedKey, api: StoreApi | und
     const advice = `${api === undefined ? DESCRIBE_ROUTES : 'correct this request'}${api?.field === 'tcp' && !writes.some(({ response }) => response) ? ', state newline or resp' : ''}, or ${CHECK_CLUSTER}`;
     return { problem: NO_WRITE, evidence: quote(writes.slice(-after.length)), field: field('put'), advice };
   }
-  const advice = `${api === undefined ? DESCRIBE_ROUTES : 'correct this request, or that of put'}; a store that encodes its values needs an adapter`;
+  const routes = api === undefined ? DESCRIBE_ROUTES : 'correct this request, or that of put';
+  const advice = after.every((read) => read.response === undefined || isServerError(read))
+    ? `every read fails; fix that in the store, or, if the request is wrong, ${routes}`
+    : `${routes}; a store that encodes its values needs an adapter`;
   return { problem: NO_VALUE, evidence: [accepted.text, ...quote(after)], field: field('read'), advice };
 }
 

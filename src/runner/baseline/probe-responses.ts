@@ -21,7 +21,13 @@ import type { Framing, StoreApi } from '../../sim/scenario/store-api.ts';
 import { listWrites } from '../../sim/scenario/workload.ts';
 import { WorkloadRequests } from '../../systems/services/workload-requests.ts';
 import type { DrivenCluster } from './driven-cluster.ts';
-import { explainAmbiguousSwap, explainMisreading, explainMissingPort, explainNoValue } from './obstacles.ts';
+import {
+  explainAmbiguousSwap,
+  explainMisreading,
+  explainMissingPort,
+  explainNoValue,
+  isServerError,
+} from './obstacles.ts';
 import { learnFraming, probeRequests } from './probe-framing.ts';
 
 const MIN_KEYS = 8;
@@ -34,7 +40,7 @@ const TURN_TICKS = 500;
 const TURN_POLL_TICKS = 5;
 
 export type ProbeResult =
-  | { readonly obstacle: Obstacle }
+  | { readonly obstacle: Obstacle; readonly hasServerError?: boolean }
   | { readonly responses: LearnedResponses; readonly readyTick: number };
 
 export class ResponseProbe {
@@ -61,7 +67,10 @@ export class ResponseProbe {
     const { framing, wastedTicks = 0 } = yield* this.#probeFraming(firstKey);
     const readyTick = yield* cluster.retry(() => this.#writeEverywhere(first));
     if (readyTick === undefined)
-      return { obstacle: explainMissingPort(first, cluster.scenario) ?? explainNoValue(first, this.#api) };
+      return {
+        obstacle: explainMissingPort(first, cluster.scenario) ?? explainNoValue(first, this.#api),
+        hasServerError: [...first.writes.slice(-1), ...first.after].some(isServerError),
+      };
     yield* cluster.retry(() => this.#isEverywhere(first), SPREAD_TICKS);
 
     // A host that is still starting may greet late.

@@ -109,6 +109,21 @@ test('a read that never finds its value stops the test, with the request, the re
   t.deepEqual(tested?.faults, {});
 });
 
+test('a store whose reads fail is quoted, and no adapter is advised', async (t) => {
+  const hook = "if (!isWrite) return console.error('no such column: valu'), send(500, 'error')";
+  const { lines } = await runHooked(t, hook, ALONE);
+  t.regex(
+    lines,
+    /gets 500: error\ndb1 prints: no such column: valu\n.*: workload: every read fails; fix that/,
+  );
+  t.notRegex(lines, /adapter/);
+});
+
+test('a store whose writes fail is quoted', async (t) => {
+  const hook = "if (isWrite) return console.error('no such table'), console.error('  at put'), send(500)";
+  t.regex((await runHooked(t, hook, ALONE)).lines, /gets 500\ndb1 prints: no such table\n/);
+});
+
 test('a wrong place of the value is corrected in the advice', async (t) => {
   const workload =
     "http: { put: { path: '/{key}', body: '{value}' }, read: { path: '/{key}', value: data } }";

@@ -16,7 +16,10 @@ export const LEGEND =
 /** @param isBrief whether the causes stand just above, so that a number is enough to name one */
 export function describeVerdict(table: StoreTable, isBrief = false): string {
   const names = table.leftOut?.map(({ name, promised }) => (promised ? `${name} *` : name));
-  const rest = names ? `; --rows has left out ${joinWithAnd([...names, 'the mixed and aimed runs'])}` : '';
+  const rest =
+    names && !table.neverServed
+      ? `; --rows has left out ${joinWithAnd([...names, 'the mixed and aimed runs'])}`
+      : '';
   return describeOutcome(table, isBrief) + rest;
 }
 
@@ -25,7 +28,7 @@ function describeOutcome(table: StoreTable, isBrief: boolean): string {
     .map((cause) => cause.first)
     .find(failsStore);
   const isByDesign = first?.diagnosis?.id === 'memory';
-  if (table.neverServed) return 'the store does not start or keep serving, so no fault was tried';
+  if (table.neverServed) return 'writes or reads do not work even without faults, so no fault was tried';
   if (first !== undefined)
     return `the store breaks a promise of its scenario${isByDesign ? ' by its design:' : '; begin with'} (${first.number})${isBrief && !isByDesign ? '' : ` ${summarizeCause(first)}`}${table.error ? `; the table is incomplete: ${table.error}` : ''}`;
   const expected = [...new Set(table.failures.filter((failure) => failure.expected).map(nameFailure))];
