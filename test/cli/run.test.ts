@@ -1,6 +1,7 @@
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
+import { listGradedSteps } from '../../src/store/course/points/store-rubric.ts';
 import { application, filesIn, runApplication, runShell, temporaryFolder, testcases } from './application.ts';
 import { follow } from './follow.ts';
 
@@ -35,6 +36,20 @@ test('a run prints labels, and result.json keeps the released title and criteria
   const { title, points } = JSON.parse(readFileSync(join(folder, 'out/read/1/result.json'), 'utf8'));
   t.is(title, 'read in a group of 10 nodes');
   t.is(points.rows[2].claim, 'with two of three replicas failed a read fails, and says so once');
+});
+
+test('explain, replay and the page show the labels of a run', (t) => {
+  const folder = temporaryFolder(t);
+  const run = (...words: string[]) =>
+    runApplication([...words, join(testcases, 'update.conf')], folder).stdout;
+  t.regex(run('replay', '--until', '0'), /^update {2}quorum updates on 10 nodes, seed 1\n/);
+  t.regex(run('explain'), /^update {2}quorum updates on 10 nodes, seed 1\n/);
+  const page = readFileSync(join(folder, 'out/update/1/report.html'), 'utf8').replaceAll(
+    /<script.*?<\/script>/gs,
+    '',
+  );
+  t.regex(page, /quorum updates on 10 nodes.*an update fails when two of three replicas are down/s);
+  for (const { claim } of listGradedSteps('update')) t.false(page.includes(claim), claim);
 });
 
 test('the command that a run prints reproduces it', (t) => {

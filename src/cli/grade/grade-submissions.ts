@@ -11,7 +11,6 @@ import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { formatPointsTable, formatTotal } from '../../runner/report/terminal/points.ts';
 import { VERDICT_NAMES } from '../../runner/run/verdict.ts';
 import { MAX_GROUP_SIZE } from '../../store/course/conf/testcase.ts';
-import { withLabels } from '../../store/course/labels.ts';
 import { findTestcaseKind, TESTCASE_KIND_BY_FILE_NAME } from '../../store/course/points/subject.ts';
 import { out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
@@ -90,7 +89,7 @@ function formatLog(log: GradedLog, paint: Paint): readonly string[] {
     unparsedLineCount === 0 ? '' : `, ${formatCount(unparsedLineCount, 'line')} not understood`;
   return [
     `${paint.strong(path)}  graded as ${testcase}: ${formatCount(recordCount, 'record')}${unparsed}`,
-    ...formatPointsTable(withLabels(points), paint),
+    ...formatPointsTable(points, paint),
     `  ${VERDICT_NAMES[verdict]}: ${formatTotal(points)}`,
     ...remarks.map((remark) => `  ${remark}`),
   ];

@@ -15,7 +15,6 @@ import { formatGrades, type Grade } from '../../runner/report/terminal/grade.ts'
 import { gradeRun } from '../../runner/run/judge-run.ts';
 import { getPointsVerdict } from '../../runner/run/verdict.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';
-import { getClaimLabel } from '../../store/course/labels.ts';
 import { LogGrader } from '../../store/course/run-grader.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 import { err, out } from '../output.ts';
@@ -58,11 +57,7 @@ export async function grade(options: GradeOptions): Promise<ExitStatus> {
   if (options.json) out.json({ from: firstSeed, seeds: seedCount, grades });
   else {
     out.line(`seeds ${firstSeed} to ${firstSeed + seedCount - 1}, lowest score of each testcase`);
-    const scored = results.map(({ grade, voided }) => ({
-      ...grade,
-      worst: voided ?? grade.worst,
-      missed: grade.missed.map(({ claim, seeds }) => ({ claim: getClaimLabel(claim), seeds })),
-    }));
+    const scored = results.map(({ grade, voided }) => ({ ...grade, worst: voided ?? grade.worst }));
     out.lines(formatGrades(scored, paint));
   }
   return chooseExitStatus(grades);

@@ -17,10 +17,10 @@ import {
 } from '../../runner/report/terminal/scenario.ts';
 import { createWording } from '../../runner/run/create-wording.ts';
 import type { JudgedRow } from '../../runner/run/judge.ts';
+import { formatTitle } from '../../runner/run/labels.ts';
 import type { ScenarioResult } from '../../runner/run/result.ts';
 import { getLastOperationTick } from '../../sim/clients/clients.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { formatClassicTitle, withLabels } from '../../store/course/labels.ts';
 
 /** A finished run and its output folder. */
 export interface FinishedRun {
@@ -46,10 +46,10 @@ export interface RunFormatter {
 
 const classicFormatter: RunFormatter = {
   formatHead: (testcase, scenario, paint) =>
-    formatClassicHeader({ ...scenario, testcase, title: formatClassicTitle(scenario) }, paint),
+    formatClassicHeader({ ...scenario, testcase, title: formatTitle(scenario) }, paint),
 
   formatResult({ result, folder, copiedLogs, command }, paint) {
-    const points = withLabels(must(result.points, 'points'));
+    const points = must(result.points, 'points');
     return formatClassicResult({ ...result, points }, { logs: copiedLogs, folder, command }, paint);
   },
 
@@ -80,7 +80,7 @@ const scenarioFormatter: RunFormatter = {
     };
     const failed = result.rows.flatMap(({ checker, met, witness }) => (witness && !met ? [checker] : []));
     return formatScenarioResult(
-      result.points ? { ...result, points: withLabels(result.points) } : result,
+      result,
       clientLoad,
       {
         files: formatFiles(folder, copiedLogs),

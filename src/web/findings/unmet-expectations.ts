@@ -1,7 +1,7 @@
 import { isMissed } from '../../check/points-table.ts';
 import type { RunOutcome } from '../../runner/report/recording/playback.ts';
 import { formatCheckerResult } from '../../runner/report/terminal/verdicts.ts';
-import { getClaimLabel } from '../../store/course/labels.ts';
+import { getClaimLabel } from '../../runner/run/labels.ts';
 
 /**
  * Builds the headline for a run that failed although no operation did. It lists the grading criteria that

@@ -6,7 +6,7 @@ import type { RunOutcome, VerdictRow } from '../../runner/report/recording/playb
 import { formatCheckerResult } from '../../runner/report/terminal/verdicts.ts';
 import { formatFacts, formatFactWarnings } from '../../runner/run/format-facts.ts';
 import { withoutIdleRows } from '../../runner/run/idle-rows.ts';
-import { getClaimLabel } from '../../store/course/labels.ts';
+import { getClaimLabel } from '../../runner/run/labels.ts';
 import LegibleText from '../style/legible-text.vue';
 
 defineProps<{ outcome: RunOutcome }>();

@@ -18,6 +18,7 @@ import { formatPathFromRun, formatProtocolFromRun } from '../../open/saved-run.t
 import type { Testcase } from '../../open/testcase.ts';
 import { withoutIdleRows } from '../../run/idle-rows.ts';
 import type { JudgedRow } from '../../run/judge.ts';
+import { formatTitle, getClaimLabel } from '../../run/labels.ts';
 import { runsServices } from '../../run/scenario-kind.ts';
 import type { RunFacts } from '../../run/simulate.ts';
 import { getScenarioVerdict, VERDICT_NAMES } from '../../run/verdict.ts';
@@ -115,7 +116,7 @@ function createContent(report: RunReport, folder: string): ReportContent {
     : summary.survival;
   return {
     ...createFrame(report, folder, playerRun && formatRecordedRun(playerRun)),
-    title: scenario.title,
+    title: formatTitle(scenario),
     purpose: scenario.why,
     source: scenario.source,
     verdict: getScenarioVerdict(judged, points),
@@ -146,7 +147,8 @@ function toPlayerRun(recording: Recording, isReal: boolean): RecordedRun {
   return { ...run, stored: simulateStoredRecords(scenario, isAffordable ? keys : [...new Set(failedKeys)]) };
 }
 
-function createPointsRow({ claim, points, earned, gradable, seen }: PointsRow): ReportRow {
+function createPointsRow({ points, earned, gradable, ...row }: PointsRow): ReportRow {
+  const [claim, seen] = [getClaimLabel(row.claim), row.seen];
   const met = gradable && earned === points;
   const gradedVerdict = met ? 'holds' : 'broken';
   const verdict = gradable ? gradedVerdict : 'undecided';

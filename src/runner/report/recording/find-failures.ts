@@ -15,6 +15,7 @@ import type { StoryLine } from '../../explain/steps/line.ts';
 import { explainFailure, type Story } from '../../explain/story.ts';
 import { createWording } from '../../run/create-wording.ts';
 import type { JudgedRow } from '../../run/judge.ts';
+import { getClaimLabel } from '../../run/labels.ts';
 import { describeEvent } from '../../run/trace.ts';
 import { listFaultActs } from './change-scenario.ts';
 import type { Finding } from './finding.ts';
@@ -70,7 +71,7 @@ function findStateFailures(run: PlayedRun): readonly Finding[] {
   const missed = outcome.points?.rows.find(isMissed);
   const failure =
     outcome.facts?.violations[0] ??
-    (missed && { kind: `no full points for “${missed.claim}”`, why: missed.seen });
+    (missed && { kind: `no full points for “${getClaimLabel(missed.claim)}”`, why: missed.seen });
   if (!scenario.protocol?.ownNode || events === undefined || failure === undefined) return [];
   const recording = toRecording(run, events);
   const clue = findClue(recording);

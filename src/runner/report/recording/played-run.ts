@@ -17,6 +17,7 @@ import type { Recording } from '../../explain/recording.ts';
 import { chooseHistoryModel } from '../../run/client-history.ts';
 import { FREQUENT_EVENTS } from '../../run/event-kinds.ts';
 import { Judge, type JudgedRun } from '../../run/judge.ts';
+import { formatTitle } from '../../run/labels.ts';
 import { simulate } from '../../run/simulate.ts';
 import { getPointsVerdict, getScenarioVerdict } from '../../run/verdict.ts';
 import { EventLogWriter, recodeMessages } from './event-log-writer.ts';
@@ -148,10 +149,10 @@ class RunCollector {
   finish({ scenario, judged, points, digest }: Omit<Recording, 'events'>, why = scenario.why): PlayedRun {
     // A classic testcase is judged by its points alone, so it shows no checker rows.
     const isClassic = points !== undefined && scenario.expectations.length === 0;
-    const { title, source, seed, endTick, remarks, hosts } = scenario;
+    const { source, seed, endTick, remarks, hosts } = scenario;
     const getEventIndex = (event: RareEvent): number => this.#indexByRareEvent.get(event) ?? -1;
     const outcome: RunOutcome = {
-      title,
+      title: formatTitle(scenario),
       why,
       source,
       seed,
