@@ -41,8 +41,11 @@ export const explainCommand = defineCommand({
       .option('snapshot', snapshotFlag)
       .epilogue(
         formatExamples(
-          ['explain testcases/read.conf --seed 7', 'show why this run failed'],
-          ['explain out/read/7 --futures 500', 'estimate more precisely when it became inevitable'],
+          [
+            'explain testcases/quorum/a-read-writes-back-what-it-answers.yaml --set readWriteBack=off',
+            'show why this run failed',
+          ],
+          ['explain out/my-scenario/7 --futures 500', 'estimate more precisely when it became inevitable'],
         ),
       ),
   run: async ({ run, seed, loss, set, protocol, checker, futures, time, report, color }) => {
