@@ -16,8 +16,8 @@ test('a run prints its faults, points, digest, files and the command that reprod
   t.regex(stdout, /^read {2}quorum reads on 10 nodes, seed 1\n/);
   t.regex(stdout, /\n {2}tick 0–2 +start 10 nodes\n {2}tick 100 +create 100 keys: 100 ok\n/);
   t.regex(stdout, /\n {2}tick 150 +read \w{5} at node \d+: ok, value\d+ \(tick \d+\)\n/);
-  t.regex(stdout, /\n {2}tick 175 +crash node \d+: TERTIARY of \w{5}\n/);
-  t.regex(stdout, /\n {2}tick 225 +crash nodes \d+ and \d+: SECONDARY and TERTIARY of \w{5}\n/);
+  t.regex(stdout, /\n {2}tick 175 +crash node \d+: the third replica of key \w{5}\n/);
+  t.regex(stdout, /\n {2}tick 225 +crash nodes \d+ and \d+: the second and third replicas of key \w{5}\n/);
   t.regex(stdout, /\n {2}tick 225 +read \w{5} at node \d+: failed \(unavailable\)/);
   t.is(stdout.match(/\n {2}✓ +\d+\/\d+ /g)?.length, 6);
   t.regex(stdout, /\n {2}passed: 40\/40 points\n/);
@@ -32,10 +32,14 @@ test('a run prints its faults, points, digest, files and the command that reprod
 test('a run prints labels, and result.json keeps the released title and criteria', (t) => {
   const folder = temporaryFolder(t);
   const { stdout } = runApplication([join(testcases, 'read.conf')], folder);
-  t.regex(stdout, / 9\/9 {2}a read fails when two of three replicas are down /);
+  t.regex(
+    stdout,
+    / 9\/9 {2}a read fails when two of three replicas are down +1 replica succeeded, the coordinator failed\n/,
+  );
   const { title, points } = JSON.parse(readFileSync(join(folder, 'out/read/1/result.json'), 'utf8'));
   t.is(title, 'read in a group of 10 nodes');
   t.is(points.rows[2].claim, 'with two of three replicas failed a read fails, and says so once');
+  t.is(points.rows[2].seen, '1 server success + 1 coordinator fail');
 });
 
 test('explain, replay and the page show the labels of a run', (t) => {

@@ -14,6 +14,7 @@ import { formatGradeReport, formatGrid } from '../../runner/report/grade/termina
 import { formatGradeCsv } from '../../runner/report/grade/text-files.ts';
 import { formatBaseline } from '../../runner/report/terminal/baseline.ts';
 import { formatHeadline } from '../../runner/report/terminal/run.ts';
+import { getLabel } from '../../runner/run/labels.ts';
 import { AIMED } from '../../runner/search/grade/grade-store.ts';
 import { OWN_ROUNDS } from '../../runner/search/grade/situations.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';
@@ -93,7 +94,7 @@ export async function printStoreGrades(
       const points =
         untried.length > 0 ? `, after ${tried.length} of ${tried.length + untried.length} crash points` : '';
       const run = `run ${row.runs.length + row.repeats.length + 1}`;
-      const own = row.needsShortRun ? 'plain restarts' : run + points;
+      const own = row.needsShortRun ? 'restarts without crash points' : run + points;
       showProgress(`${row.situation.title}: ${work === 'own' ? own : `${run}, with saved faults`}`);
     },
     onRun: (table, row) => {
@@ -109,7 +110,11 @@ export async function printStoreGrades(
       }
       for (const { summary, runs } of table.unseen)
         if (runs > 0)
-          announceChange(summary, 'unseen', `not seen in ${formatCount(runs, 'run')} so far: ${summary}`);
+          announceChange(
+            summary,
+            'unseen',
+            `not seen in ${formatCount(runs, 'run')} so far: ${getLabel(summary)}`,
+          );
       if (err.isTerminal) grid = ['', ...formatGrid(createGrid(table), paint)];
       if (!row?.runs) return;
       if (row.name === AIMED) showProgress(`${row.title}: run ${row.runs + 1}`);
@@ -120,7 +125,7 @@ export async function printStoreGrades(
     },
     onPromisedDone: () =>
       announce(
-        `  the promised rows${rowNames ? ' that were chosen' : ''} are done, and have shown ${formatCount(announced.size, 'cause')} of failure`,
+        `  the promised rows${rowNames ? ' in --rows' : ''} are done: ${formatCount(announced.size, 'bug')} found so far`,
       ),
     onBug: (error) => bugs.push(error),
   };

@@ -1,3 +1,4 @@
+import { joinWithAnd } from '../../base/lib/words.ts';
 import { describeFault } from '../../runner/explain/steps/describe-fault.ts';
 import type { ActDetails } from '../../runner/report/terminal/act-formatter.ts';
 import { createWording } from '../../runner/run/create-wording.ts';
@@ -6,6 +7,8 @@ import { formatSelector } from '../../sim/scenario/faults/format-fault.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
+
+const ORDINALS = ['first', 'second', 'third'];
 
 /**
  * Creates the lookups that `ActFormatter` uses to print acts (a scenario's scheduled faults and requests)
@@ -31,8 +34,12 @@ function describeCrashTarget(
   for (const act of acts) {
     if (act.kind !== 'crash' || act.at !== tick) continue;
     if (act.hosts.kind === 'bystander') return `not a replica of ${act.hosts.key}`;
-    if (act.hosts.kind === 'replicas')
-      return formatSelector({ ...act.hosts, ranks: act.hosts.ranks.toSorted((a, b) => a - b) });
+    if (act.hosts.kind === 'replicas') {
+      const ranks = act.hosts.ranks
+        .toSorted((a, b) => a - b)
+        .map((rank) => ORDINALS[rank] ?? `${rank + 1}th`);
+      return `the ${joinWithAnd(ranks)} ${ranks.length > 1 ? 'replicas' : 'replica'} of key ${act.hosts.key}`;
+    }
     if (act.hosts.kind !== 'numbers') return formatSelector(act.hosts);
     // In a graded (classic) testcase, the numbers were not written by the user but drawn from the seed.
     if (act.hosts.numbers.includes(hostNumber(node, hosts.length)))

@@ -4,6 +4,7 @@ import { must } from '../../../base/lib/assert.ts';
 import { formatCount } from '../../../base/lib/words.ts';
 import { groupBy } from '../../../check/collections.ts';
 import { shorten } from '../../../sim/trace/format/name.ts';
+import { getLabel } from '../../run/labels.ts';
 import { nameFailure } from './grid.ts';
 import type { StoreTable, TableFailure } from './report.ts';
 
@@ -99,7 +100,7 @@ export function describeReturn(failures: readonly TableFailure[]): string {
 }
 
 export function summarizeCause(failure: Pick<TableFailure, 'diagnosis' | 'checker'>): string {
-  return failure.diagnosis?.summary ?? nameFailure(failure);
+  return getLabel(failure.diagnosis?.summary ?? nameFailure(failure));
 }
 
 function describeFailure(
@@ -138,6 +139,6 @@ export const UNSEEN_HEADING = 'Earlier causes';
 export function describeUnseen({ unseen }: StoreTable): readonly string[] {
   return unseen.map(
     ({ summary, runs }) =>
-      `${runs === 0 ? 'could not be checked' : `not seen in ${formatCount(runs, 'run')}`}: ${summary}`,
+      `${runs === 0 ? 'could not be checked' : `not seen in ${formatCount(runs, 'run')}`}: ${getLabel(summary)}`,
   );
 }

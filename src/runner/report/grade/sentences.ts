@@ -16,11 +16,9 @@ export const LEGEND =
 /** @param isBrief whether the causes stand just above, so that a number is enough to name one */
 export function describeVerdict(table: StoreTable, isBrief = false): string {
   const names = table.leftOut?.map(({ name, promised }) => (promised ? `${name} *` : name));
-  const rest =
-    names && !table.neverServed
-      ? `; --rows has left out ${joinWithAnd([...names, 'the mixed and aimed runs'])}`
-      : '';
-  return describeOutcome(table, isBrief) + rest;
+  if (names === undefined || table.neverServed) return describeOutcome(table, isBrief);
+  const stars = table.leftOut?.some(({ promised }) => promised) ? ' (a star marks a promised row)' : '';
+  return `${describeOutcome(table, isBrief)}; --rows skipped ${joinWithAnd([...names, 'the mixed and aimed runs'])}${stars}`;
 }
 
 function describeOutcome(table: StoreTable, isBrief: boolean): string {

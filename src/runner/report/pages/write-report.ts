@@ -18,7 +18,7 @@ import { formatPathFromRun, formatProtocolFromRun } from '../../open/saved-run.t
 import type { Testcase } from '../../open/testcase.ts';
 import { withoutIdleRows } from '../../run/idle-rows.ts';
 import type { JudgedRow } from '../../run/judge.ts';
-import { formatTitle, getClaimLabel } from '../../run/labels.ts';
+import { formatTitle, getLabel, getSeenLabel } from '../../run/labels.ts';
 import { runsServices } from '../../run/scenario-kind.ts';
 import type { RunFacts } from '../../run/simulate.ts';
 import { getScenarioVerdict, VERDICT_NAMES } from '../../run/verdict.ts';
@@ -148,7 +148,7 @@ function toPlayerRun(recording: Recording, isReal: boolean): RecordedRun {
 }
 
 function createPointsRow({ points, earned, gradable, ...row }: PointsRow): ReportRow {
-  const [claim, seen] = [getClaimLabel(row.claim), row.seen];
+  const [claim, seen] = [getLabel(row.claim), getSeenLabel(row.seen)];
   const met = gradable && earned === points;
   const gradedVerdict = met ? 'holds' : 'broken';
   const verdict = gradable ? gradedVerdict : 'undecided';

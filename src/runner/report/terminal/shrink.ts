@@ -15,7 +15,7 @@ export function formatShrunk(
   return [
     `  before  ${formatSize(before, wording)}`,
     `  after   ${formatSize(after, wording)}`,
-    `  ${formatCount(runs, 'run')}; ${isMinimal ? 'no fault or operation of it can be left out' : 'may not be minimal'}`,
+    `  ${formatCount(runs, 'run')}; ${isMinimal ? 'the failure needs every remaining fault and operation' : 'may not be minimal'}`,
   ];
 }
 

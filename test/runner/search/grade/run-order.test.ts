@@ -67,7 +67,10 @@ test('a chosen row runs with the rows that it needs, and the verdict names the o
   const choose = (...rowNames) => grade({ pause: LOST }, { swarm: 'faults: [pause]', options: { rowNames } });
   const { row, report, advice } = await choose('full-all');
   t.deepEqual([Object.keys(row), advice], [['no-fault', 'kill-all', 'full-all'], []]);
-  t.regex(formatGradeReport(report, '', PLAIN).join(' '), /passed: .* left out busy \*, loss, pause \*/);
+  t.regex(
+    formatGradeReport(report, '', PLAIN).join(' '),
+    /passed: .* --rows\s+skipped\s+busy \*, loss, pause \*.*\(a\s+star\s+marks/,
+  );
   t.deepEqual(Object.keys((await choose('promised')).row), ['no-fault', 'busy', 'pause', 'own-rounds']);
   await t.throwsAsync(choose('paws'), { message: /no row "paws"; choose from promised, no-fault/ });
 });
