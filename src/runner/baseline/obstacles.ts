@@ -48,10 +48,6 @@ export function explainMissingPort({ writes }: ProbedKey, scenario: Scenario): O
   return { problem: NO_WRITE, evidence: quote(writes), field: ['services', plan.service], advice };
 }
 
-export function isServerError({ response }: StoreExchange): boolean {
-  return response !== undefined && response.status >= SERVER_ERROR;
-}
-
 /** For a key whose value was in no response. */
 export function explainNoValue({ writes, after }: ProbedKey, api: StoreApi | undefined): Obstacle {
   const accepted = writes.findLast(({ response }) => response !== undefined && getTone(response) !== 'error');
@@ -62,7 +58,7 @@ export function explainNoValue({ writes, after }: ProbedKey, api: StoreApi | und
     return { problem: NO_WRITE, evidence: quote(writes.slice(-after.length)), field: field('put'), advice };
   }
   const routes = api === undefined ? DESCRIBE_ROUTES : 'correct this request, or that of put';
-  const advice = after.every((read) => read.response === undefined || isServerError(read))
+  const advice = after.every(({ response }) => response === undefined || response.status >= SERVER_ERROR)
     ? `every read fails; fix that in the store, or, if the request is wrong, ${routes}`
     : `${routes}; a store that encodes its values needs an adapter`;
   return { problem: NO_VALUE, evidence: [accepted.text, ...quote(after)], field: field('read'), advice };

@@ -13,7 +13,7 @@ import type { ProbedKey, ProbedWrite } from '../../sim/clients/responses/learn.t
 import { isReadBack, learnResponses, showsValue } from '../../sim/clients/responses/learn.ts';
 import { learnChanges, type ProbedChange } from '../../sim/clients/responses/learn-changes.ts';
 import type { StoreExchange } from '../../sim/clients/responses/response-kind.ts';
-import { getKind, getTone } from '../../sim/clients/responses/response-kind.ts';
+import { getKind, getTone, SERVER_ERROR } from '../../sim/clients/responses/response-kind.ts';
 import type { LearnedResponses, Obstacle } from '../../sim/scenario/baseline.ts';
 import { NOTHING_LEARNED } from '../../sim/scenario/baseline.ts';
 import { findStoreApi, findWorkloadPlan } from '../../sim/scenario/scenario.ts';
@@ -21,13 +21,7 @@ import type { Framing, StoreApi } from '../../sim/scenario/store-api.ts';
 import { listWrites } from '../../sim/scenario/workload.ts';
 import { WorkloadRequests } from '../../systems/services/workload-requests.ts';
 import type { DrivenCluster } from './driven-cluster.ts';
-import {
-  explainAmbiguousSwap,
-  explainMisreading,
-  explainMissingPort,
-  explainNoValue,
-  isServerError,
-} from './obstacles.ts';
+import { explainAmbiguousSwap, explainMisreading, explainMissingPort, explainNoValue } from './obstacles.ts';
 import { learnFraming, probeRequests } from './probe-framing.ts';
 
 const MIN_KEYS = 8;
@@ -69,7 +63,7 @@ export class ResponseProbe {
     if (readyTick === undefined)
       return {
         obstacle: explainMissingPort(first, cluster.scenario) ?? explainNoValue(first, this.#api),
-        hasServerError: [...first.writes.slice(-1), ...first.after].some(isServerError),
+        hasServerError: this.#exchanges.some(({ response }) => (response?.status ?? 0) >= SERVER_ERROR),
       };
     yield* cluster.retry(() => this.#isEverywhere(first), SPREAD_TICKS);
 
