@@ -108,13 +108,10 @@ export async function printStoreGrades(
         announce(isAlike ? `${line}; ${sanitize(first.text)}` : line, `      ${first.command}`);
         announced.set(id, line);
       }
-      for (const { summary, runs } of table.unseen)
-        if (runs > 0)
-          announceChange(
-            summary,
-            'unseen',
-            `not seen in ${formatCount(runs, 'run')} so far: ${getLabel(summary)}`,
-          );
+      for (const { summary, runs } of table.unseen) {
+        const line = `not seen in ${formatCount(runs, 'run')} so far: ${getLabel(summary)}`;
+        if (runs > 0) announceChange(summary, 'unseen', line);
+      }
       if (err.isTerminal) grid = ['', ...formatGrid(createGrid(table), paint)];
       if (!row?.runs) return;
       if (row.name === AIMED) showProgress(`${row.title}: run ${row.runs + 1}`);

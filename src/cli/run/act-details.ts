@@ -8,7 +8,7 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 
-const ORDINALS = ['first', 'second', 'third'];
+const formatRank = (rank: number): string => ['first', 'second', 'third'][rank] ?? `${rank + 1}th`;
 
 /**
  * Creates the lookups that `ActFormatter` uses to print acts (a scenario's scheduled faults and requests)
@@ -35,9 +35,7 @@ function describeCrashTarget(
     if (act.kind !== 'crash' || act.at !== tick) continue;
     if (act.hosts.kind === 'bystander') return `not a replica of ${act.hosts.key}`;
     if (act.hosts.kind === 'replicas') {
-      const ranks = act.hosts.ranks
-        .toSorted((a, b) => a - b)
-        .map((rank) => ORDINALS[rank] ?? `${rank + 1}th`);
+      const ranks = act.hosts.ranks.toSorted((a, b) => a - b).map(formatRank);
       return `the ${joinWithAnd(ranks)} ${ranks.length > 1 ? 'replicas' : 'replica'} of key ${act.hosts.key}`;
     }
     if (act.hosts.kind !== 'numbers') return formatSelector(act.hosts);
