@@ -37,6 +37,7 @@ export function printReruns(
 ): Scenario {
   const { scenario, events, sockets = [], disks = [] } = recording;
   const run = { scenario, events, sockets, disks, outcome: { ...recording, unreachedGoals: [] } };
+  const budget = new Budget(timeMs);
   const reruns = beginReruns(run, story.checker, witness, limitRuns('rerunning with one change', timeMs));
   if (reruns === undefined) return scenario;
   const { lines, crash, stop } = tellReruns(reruns);
@@ -49,6 +50,6 @@ export function printReruns(
     ...lines.flatMap((line) => wrapText(`– ${line}`, '  ', '    ')),
     ...formatFileCalls({ fileCalls }, paint),
   ]);
-  if (stop) printStacks(file, scenario, [{ stops: [stop] }], paint, `${stop.tick} ms`);
+  if (stop) printStacks(file, scenario, [{ stops: [stop] }], paint, budget, `${stop.tick} ms`);
   return reruns.run.scenario;
 }

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, relative, resolve } from 'node:path';
 import { formatCount } from '../../base/lib/words.ts';
+import type { Budget } from '../../base/os/budget.ts';
 import { maskText } from '../../base/os/secrets.ts';
 import { groupBy } from '../../check/collections.ts';
 import { isOfOneThread, type Stop, type StoryLine } from '../../runner/explain/steps/line.ts';
@@ -27,6 +28,7 @@ export function printStacks(
   scenario: Scenario,
   lines: readonly Pick<StoryLine, 'stops'>[],
   paint: Paint,
+  budget: Budget,
   label?: string,
 ): void {
   const { name } = createWording(scenario);
@@ -34,6 +36,8 @@ export function printStacks(
   let reason = 'docs/reference/failures.md#stacks lists the reasons';
   for (const [index, { stops = [] }] of lines.entries())
     for (const stop of stops.filter(({ role }) => role !== undefined)) {
+      if (budget.isSpent)
+        return out.lines(['', paint.faint('  out of time; to see more stacks, raise --time')]);
       const stacks = readStacks(scenario, stop);
       if (stacks === 'needs gdb')
         return out.lines(['', paint.faint('  to see the stacks at these steps, install gdb')]);

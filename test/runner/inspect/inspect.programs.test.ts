@@ -64,6 +64,12 @@ for (const [source, program, tools, build] of [
     t.regex(hang, matchStack('does not respond', source, 'deadlock'));
   });
 
+needs(TRACER).test('explain reads no further stack once its time is over, and says so', (t) => {
+  const { stdout } = createProject(t, 'file: store.js').run('explain orrery.yaml --time 1ms');
+  t.regex(stdout, /out of time; to see more stacks, raise --time/);
+  t.notRegex(stdout, /the stack of .*the stack of /s);
+});
+
 needs(TRACER, 'gdb', 'cc').test(
   'the printed commands save a step, and open a core with all threads and variables',
   (t) => {
