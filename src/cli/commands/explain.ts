@@ -42,7 +42,7 @@ export const explainCommand = defineCommand({
       .epilogue(
         formatExamples(
           [
-            'explain testcases/quorum/a-read-writes-back-what-it-answers.yaml --set readWriteBack=off',
+            'explain --set readWriteBack=off \\\n    testcases/quorum/a-read-writes-back-what-it-answers.yaml',
             'show why this run failed',
           ],
           ['explain out/my-scenario/7 --futures 500', 'estimate more precisely when it became inevitable'],
