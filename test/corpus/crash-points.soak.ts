@@ -15,15 +15,20 @@ const SEEDS = [1, 101, 201, 301, 401];
 /** Returns the exit status. */
 function grade(file: string, rows: string, seed = 1): number | null {
   const flags = ['--rows', rows, '--seeds', `${seed}..${seed}`, '--workers', '1', '--out', `out-${seed}`];
-  return spawnSync(APPLICATION, ['grade', file, ...flags], { cwd: dirname(file) }).status;
+  return spawnSync(APPLICATION, ['grade', file, '--fail-fast', ...flags], { cwd: dirname(file) }).status;
 }
 
-function gradeEdited(t: ExecutionContext, store: StoreName, edit: (source: string) => string): number | null {
+function gradeEdited(
+  t: ExecutionContext,
+  store: StoreName,
+  edit: (source: string) => string,
+  promise = '',
+): number | null {
   const folder = realpathSync(temporaryFolder(t));
   writeFileSync(join(folder, 'store.c'), edit(readFileSync(join(CORPUS_FOLDER, store, 'store.c'), 'utf8')));
   installStore(store, folder, folder);
   const file = writeScenario(store, folder);
-  writeFileSync(file, readFileSync(file, 'utf8').replace('[kill]', '[kill, crash]'));
+  writeFileSync(file, readFileSync(file, 'utf8').replace('[kill]', '[kill, crash]') + promise);
   // No kill alone can show a missing or misplaced sync.
   return grade(file, 'crash-all');
 }
@@ -31,6 +36,8 @@ function gradeEdited(t: ExecutionContext, store: StoreName, edit: (source: strin
 for (const [store, rows] of [
   ['garbage', 'kill-all'],
   ['pages', 'kill-all,crash-all'],
+  ['merges', 'kill-all'],
+  ['lengths', 'crash-all'],
 ] as const)
   for (const bug of [...Object.keys(BUGS[store]), NO_BUG])
     needs(TRACER, 'cc').serial(`${store} with ${bug} gets the right verdict from five seeds`, (t) => {
@@ -41,14 +48,24 @@ for (const [store, rows] of [
       );
     });
 
-needs(TRACER, 'cc').serial('nine in ten removed syncs and swapped calls are found', (t) => {
-  const statuses = (['snapshots', 'pages'] as const).flatMap((store) => {
-    t.is(gradeEdited(t, store, String), 0, store);
-    return Object.entries(EDITS[store]).map(([name, edit]) => {
-      const status = gradeEdited(t, store, edit);
-      t.log(`${store}, ${name}: status ${status}`);
-      return status;
-    });
+for (const [store, promise] of [
+  ['snapshots', 'expect: { register: linearizable }'],
+  ['pages', ''],
+] as const)
+  needs(TRACER, 'cc').serial(`each removed sync and swapped call of ${store} is found`, (t) => {
+    t.is(gradeEdited(t, store, String, promise), 0);
+    const missed = Object.entries(EDITS[store]).filter(
+      ([, edit]) => gradeEdited(t, store, edit, promise) !== 1,
+    );
+    t.deepEqual(
+      missed.map(([name]) => name),
+      [],
+    );
   });
-  t.true(statuses.filter((status) => status === 1).length >= 0.9 * statuses.length);
-});
+
+needs(TRACER, 'cc').serial(
+  'a store that promises nothing of its reads may serve a value that it then loses',
+  (t) => {
+    t.is(gradeEdited(t, 'snapshots', EDITS.snapshots['no sync at the start']), 0);
+  },
+);

@@ -1,5 +1,6 @@
 import { readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import test from 'ava';
 import { loadTestcase } from '../../src/runner/open/load.ts';
 import { dropSnapshots } from '../../src/runner/run/snapshots.ts';
 import { temporaryFolder } from '../cli/application.ts';
@@ -40,3 +41,11 @@ needs(TRACER, 'cc').serial(
     }
   },
 );
+
+test.serial('the power failure after a kill loses the append, although it has a time of day', async (t) => {
+  const testcase = loadTestcase(
+    writeScenario('lengths', realpathSync(temporaryFolder(t)), 'unsynced-length-saved'),
+  );
+  const { failures } = await runFirstOfRow(testcase, 'crash-all');
+  t.like(failures, [{ checker: 'recovery' }]);
+});

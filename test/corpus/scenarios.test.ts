@@ -39,7 +39,11 @@ for (const store of STORE_NAMES) {
         const runWith = (name: string) =>
           findFailures(writeScenario(store, folder, name, `scenarios/${bug}.yaml`));
         t.deepEqual(await runWith(NO_BUG), [], bug);
-        t.deepEqual(await runWith(bug), [`${checker}: broken`], bug);
+        // A store that stays down leaves the other checkers undecided.
+        const failures = (await runWith(bug)).filter(
+          (one) => checker !== 'recovery' || !one.endsWith('undecided'),
+        );
+        t.deepEqual(failures, [`${checker}: broken`], bug);
       }
     },
   );

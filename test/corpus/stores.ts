@@ -61,6 +61,11 @@ export const BUGS = {
     'index-misses-keys': 'register',
     'seen-value-vanishes': 'register',
   },
+  merges: {
+    'tables-deleted-first': 'acknowledged-writes',
+    'numbers-begin-anew': 'acknowledged-writes',
+  },
+  lengths: { 'unsynced-length-saved': 'recovery' },
   leases: {
     'holders-forgotten': 'register',
     'lease-lasts-too-long': 'register',

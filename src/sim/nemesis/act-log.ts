@@ -1,4 +1,4 @@
-import type { Act, UnnumberedAct } from '../scenario/act.ts';
+import type { Act, CrashAtAct, UnnumberedAct } from '../scenario/act.ts';
 import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY, numberActs } from '../scenario/expand/expansion.ts';
 
 /** The acts that a run has chosen. Their numbers follow those of the planned acts, as they themselves do within a tick. */
@@ -32,6 +32,11 @@ export class ActLog {
   /** Saves another act with the same effect in its place. */
   replace(act: Act, saved: Act): void {
     this.acts[this.acts.indexOf(act)] = saved;
+  }
+
+  /** Ends the wait of a crash whose points no host has reached, by replacing it with one that has none. */
+  cancel(act: CrashAtAct, at: number): void {
+    for (const one of [act, ...this.add({ ...act, at, points: [] })]) this.idle.add(one);
   }
 
   takeDue(tick: number): readonly Act[] {

@@ -1,11 +1,10 @@
 /** Lists the crash points that the hosts pass, and what has been tried at each. */
 
-import { must } from '../../base/lib/assert.ts';
 import type { CrashPoint, Scripts } from '../scenario/rounds/scripts.ts';
-import type { CrashForm } from '../trace/crash-form.ts';
+import type { PointCall, PowerLoss } from '../trace/crash-form.ts';
 import type { Context } from './context.ts';
 import type { Nemesis } from './nemesis.ts';
-import { getFile, isTearable } from './tried-points.ts';
+import { isTearable, isWrite } from './tried-points.ts';
 
 /** For a program whose names of files defeat the masking. */
 const MAX_LISTED_POINTS = 1000;
@@ -18,14 +17,14 @@ export class CrashPointWatch {
   readonly mappedFiles = new Set<string>();
   /** Whether this run goes on with the points of an earlier one. */
   readonly isContinued: boolean;
-  /** For each host, the forms of its latest power failure that would have left different disks. */
-  readonly distinctForms = new Map<number, readonly CrashForm[]>();
+  /** What the disk of each host has reported of the latest crash at a point. */
+  readonly losses = new Map<number, PowerLoss>();
+  /** For each file, the hosts that have written it since that crash, and have not synced it since. */
+  readonly unsynced = new Map<string, Set<number>>();
   /** The latest crash at a point under load, and those that have interrupted its recovery. */
   hits: readonly NonNullable<CrashPoint['trigger']>[] = [];
-  /** Set between the kill and the power failure of a delayed crash. The points of that start belong to the row of kills. */
-  isDelaying = false;
-  /** Set while the search needs no further writes, as when a host catches up. */
-  holdsWrites = false;
+  /** The write of a delayed crash, from the kill to the power failure. The points of that start belong to the row of kills. */
+  delayed: CrashPoint | undefined;
   /** The hosts that are shutting down. */
   stopping: readonly number[] = [];
   /** Whether a shutdown has come to its end or to an awaited point, and was not just cut short. */
@@ -51,10 +50,6 @@ export class CrashPointWatch {
     );
   }
 
-  get lastHitPoint(): CrashPoint {
-    return must(this.points.get(this.hits.at(-1)?.name ?? ''), 'the point of the latest crash');
-  }
-
   get isRecovering(): boolean {
     return this.#nemesis.listMembers().some((host) => this.#isRecovering(host));
   }
@@ -69,23 +64,33 @@ export class CrashPointWatch {
     return !hasWritten || !this.#nemesis.isUp(host);
   }
 
+  /** A file that is never synced holds no data. */
+  get hasUnsyncedData(): boolean {
+    return [...this.points.values()].some(
+      ({ call, file }) => call === 'sync' && this.unsynced.get(file)?.size,
+    );
+  }
+
   listPassedSince(tick: number): readonly CrashPoint[] {
     return [...this.#lastTicks].flatMap(([point, lastTick]) => (lastTick >= tick ? point : []));
   }
 
-  addPass(host: number, name: string): void {
+  addPass(host: number, passed: PointCall): void {
+    const { name, call, file } = passed;
     if (!this.hasBegun || !this.#context.limits.groups.some(({ hosts }) => hosts.includes(host))) return;
-    if ((this.isDelaying || this.points.size >= MAX_LISTED_POINTS) && !this.points.has(name)) return;
-    if (!this.#cutsPower && isTearable({ name })) return;
+    if (isWrite(passed)) this.unsynced.set(file, (this.unsynced.get(file) ?? new Set()).add(host));
+    if (call === 'sync') this.unsynced.get(file)?.delete(host);
+    if ((this.delayed || this.points.size >= MAX_LISTED_POINTS) && !this.points.has(name)) return;
+    if (!this.#cutsPower && isTearable(passed)) return;
     const isStopping = this.stopping.includes(host);
     const point = this.points.get(name) ?? {
-      name,
+      ...passed,
       passes: 0,
       isOfRecovery: !isStopping,
       isOfShutdown: isStopping,
       crashCount: 0,
       // What one crash has left in a file may outlast the next.
-      trigger: this.hits.findLast((hit) => getFile(hit) === getFile({ name })) ?? this.hits.at(-1),
+      trigger: this.hits.findLast((hit) => this.points.get(hit.name)?.file === file) ?? this.hits.at(-1),
       tried: [],
       hasStoppedAll: false,
     };

@@ -21,6 +21,16 @@ export interface Stage {
   readonly crashPoints: CrashPointWatch;
 }
 
+/** The stage of one search for crash points, which ends these hosts until this tick. */
+export interface CrashStage extends Stage {
+  readonly hosts: readonly number[];
+  readonly lastTick: number;
+  /** The hosts that wait at a point for the others. */
+  readonly stopped: Set<number>;
+  /** Set while the search needs no further writes, as when a host catches up. */
+  holdsWrites: boolean;
+}
+
 /** What a generator knows before the run. */
 export interface Plan {
   readonly limits: RoundLimits;

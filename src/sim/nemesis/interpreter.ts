@@ -100,7 +100,7 @@ export class Interpreter implements Stage {
           context.listenTicks.set(host, context.tick);
       },
       onCrashPoint: (host, point) => isPlaying() && crashPoints.addPass(host, point),
-      onPowerFailure: (host, forms) => crashPoints.distinctForms.set(host, forms),
+      onPowerFailure: (host, loss) => crashPoints.losses.set(host, loss),
       onMappedWrite: (_, path) => crashPoints.mappedFiles.add(path),
     });
   }

@@ -6,7 +6,7 @@
 import { hashText } from '../../base/lib/hash.ts';
 import type { CrashPoint } from '../scenario/rounds/scripts.ts';
 import type { CrashForm } from '../trace/crash-form.ts';
-import { findTrigger, getCall, isDangerous, isOfRepair, isTearable, listOpenForms } from './tried-points.ts';
+import { findTrigger, isDangerous, isOfRepair, isTearable, listOpenForms } from './tried-points.ts';
 
 /** A point is overdue after so many misses. It is still awaited, but no longer keeps others waiting. */
 const MAX_MISSES = 3;
@@ -139,6 +139,7 @@ function listNames(points: readonly Candidate[]): readonly string[] {
 
 /** A variant is a call that has been tried after another change. A lower rank is more urgent. */
 function createRanking(points: readonly Candidate[]): (point: Candidate) => number {
+  const getCall = ({ call, part, file }: Candidate): string => `${call} ${part} ${file}`;
   const triedCalls = new Set(points.filter(({ tried }) => tried.length > 0).map(getCall));
   return (point) => {
     if (isOfRepair(point, points)) return RANKS.state;

@@ -1,38 +1,25 @@
 /** What has been tried at each crash point, and what is left for the next run of a row. */
 
 import type { CrashPoint } from '../scenario/rounds/scripts.ts';
-import { type CrashForm, PLAIN_STATES, TEARABLE_WRITE } from '../trace/crash-form.ts';
+import { type CrashForm, PLAIN_STATES, type PointCall } from '../trace/crash-form.ts';
 
 /** A row's budget: so many kills at points, or twice as many power failures. */
 const MAX_KILLS = 40;
-/** A message in a text log names no part of its file. */
-const DATA_WRITE = /^write \w+ of /;
 /** Fewer appends may be those of a snapshot. */
 const MIN_LOG_APPENDS = 16;
-/** An append to a file that has not just been made or emptied. */
-const LATER_APPEND = /^write end of (\S+) after (?!(?:create|truncate) \1$)/;
 
-/** The name of a point begins with its call and file. */
-export function getCall({ name }: Pick<CrashPoint, 'name'>): string {
-  return name.split(' after ')[0] ?? name;
-}
-
-export function getFile(point: Pick<CrashPoint, 'name'>): string | undefined {
-  return getCall(point).split(' ').at(-1);
-}
-
-export function isPlainWrite({ name }: CrashPoint): boolean {
-  return /^(?:write|sync) /.test(name);
+export function isWrite({ call }: PointCall): boolean {
+  return call === 'write' || call === 'print';
 }
 
 /** Whether its call can destroy old data. */
-export function isDangerous({ name }: CrashPoint): boolean {
-  return /^(?:rename|unlink|truncate) /.test(name);
+export function isDangerous({ call }: PointCall): boolean {
+  return call === 'rename' || call === 'unlink' || call === 'truncate';
 }
 
 /** Such a write is also an ordinary point, which gets all other forms of crash. */
-export function isTearable({ name }: Pick<CrashPoint, 'name'>): boolean {
-  return name.startsWith(TEARABLE_WRITE);
+export function isTearable({ part }: PointCall): boolean {
+  return part === 'blocks';
 }
 
 /** Returns the crash under load that has first led to a point. */
@@ -48,11 +35,11 @@ export function isOfRepair(point: CrashPoint, points: readonly CrashPoint[]): bo
 
 /** The first form lets the call overtake all that is unsynced. Before a sync, it loses what that sync would store. */
 export function listOpenForms(point: CrashPoint, kind: string): readonly CrashForm[] {
-  const { name, tried, isOfRecovery, isOfShutdown } = point;
+  const { call, tried, isOfRecovery, isOfShutdown } = point;
   if (isTearable(point)) return kind === 'kill' || tried.includes('torn') ? [] : ['torn'];
-  const first = name.startsWith('write ') ? 'newest' : name.startsWith('sync ') ? 'lost' : 'metadata';
+  const first = isWrite(point) ? 'newest' : call === 'sync' ? 'lost' : 'metadata';
   const forms = new Set<CrashForm>(kind === 'kill' ? [kind] : [first, 'drawn', ...PLAIN_STATES]);
-  if (kind !== 'kill' && DATA_WRITE.test(name) && !isOfRecovery && !isOfShutdown) forms.add('delayed');
+  if (kind !== 'kill' && isWrite(point) && !isOfRecovery && !isOfShutdown) forms.add('delayed');
   return [...forms].filter((form) => !tried.includes(form));
 }
 
@@ -60,24 +47,21 @@ export function isTried(point: CrashPoint): boolean {
   return point.tried.includes('kill') || listOpenForms(point, 'crash').length === 0;
 }
 
-/** Returns the forms that need no crash after one in this form. A state that is not `distinct` equals the one before it. */
-export function listCoveredForms(form: CrashForm, distinct: readonly CrashForm[]): readonly CrashForm[] {
-  if (form === 'kill' || form === 'delayed' || form === 'torn' || distinct.length === 0) return [form];
-  const all = [...PLAIN_STATES, 'drawn'] as const;
-  if (distinct.every((one) => one === 'lost')) return [...all, 'delayed'];
-  const played =
-    form === 'drawn' ? form : all.slice(0, all.indexOf(form) + 1).findLast((one) => distinct.includes(one));
-  return all.filter((one) => one === played || !distinct.includes(one));
+/** Returns the renames, unlinks and truncations that have had no crash, except for those of a repair. */
+export function listUrgentPoints(points: readonly CrashPoint[]): readonly CrashPoint[] {
+  return points.filter(
+    (point) => isDangerous(point) && point.tried.length === 0 && !isOfRepair(point, points),
+  );
 }
 
 /** Returns the files whose appends have met a power failure, although none of them could be torn. */
 export function listUntearableLogs(points: readonly CrashPoint[]): readonly string[] {
-  const calls = new Set(points.map(getCall));
-  const files = points.flatMap(({ name, tried, passes, isOfRecovery }) => {
+  const files = points.flatMap(({ call, file, part, isFirstWrite, tried, passes, isOfRecovery }) => {
     if (isOfRecovery || passes < MIN_LOG_APPENDS || !tried.includes('newest')) return [];
-    const file = getFile({ name }) ?? '';
-    const isLog = LATER_APPEND.test(name) || (name === `write ${file}` && calls.has(`sync ${file}`));
-    return isLog && !calls.has(TEARABLE_WRITE + file) ? file : [];
+    const others = points.filter((other) => other.file === file);
+    const isLog =
+      call === 'print' ? others.some((other) => other.call === 'sync') : part === 'end' && !isFirstWrite;
+    return isLog && !others.some(isTearable) ? file : [];
   });
   return [...new Set(files)];
 }
@@ -113,6 +97,5 @@ export function isBudgetSpent(points: readonly CrashPoint[]): boolean {
     (sum, { tried, crashCount }) => sum + (tried.includes('kill') ? 1 : crashCount / 2),
     0,
   );
-  const left = points.filter((point) => isDangerous(point) && point.tried.length === 0);
-  return cost >= MAX_KILLS && left.every((point) => isOfRepair(point, points));
+  return cost >= MAX_KILLS && listUrgentPoints(points).length === 0;
 }

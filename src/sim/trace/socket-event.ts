@@ -4,7 +4,7 @@
  */
 
 import type { Breakpoint } from './breakpoint.ts';
-import type { CrashForm } from './crash-form.ts';
+import type { PointCall, PowerLoss } from './crash-form.ts';
 import type { DiskObserver } from './disk-event.ts';
 import type { FileWatch } from './file-watch.ts';
 
@@ -53,11 +53,10 @@ export interface SocketObserver {
   readonly disks?: DiskObserver | undefined;
   readonly breakpoint?: Breakpoint;
   /** A service has passed a crash point after the set-up: just after a change of a file or folder, or just before a sync. */
-  onCrashPoint?(host: number, point: string, kind: 'change' | 'sync'): void;
+  onCrashPoint?(host: number, point: PointCall): void;
   /** A service has got a writable shared mapping of a file, also in the set-up. Writes through it have no crash points. */
   onMappedWrite?(host: number, path: string): void;
-  /** A host loses power, and only these forms of the failure would leave different disks. */
-  onPowerFailure?(host: number, forms: readonly CrashForm[]): void;
+  onPowerFailure?(host: number, loss: PowerLoss): void;
   readonly onListen?: (host: number, port: number) => void;
   readonly onProcessListen?: (host: number, port: number, process: ListeningProcess) => void;
   /** A program has looked up a name that no host has. */

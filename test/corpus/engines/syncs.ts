@@ -47,18 +47,6 @@ const REWRITE_BEGINS = 'writeAofManifestFile openNewIncrAofForAppend';
 const REWRITE_ENDS = 'writeAofManifestFile backgroundRewriteDoneHandler';
 const CLEANUP = 'writeAofManifestFile aofDelHistoryFiles backgroundRewriteDoneHandler';
 
-/** Half of a commit survives, and the power fails again before the next commit has synced the rollback. */
-const CRASHES_AFTER_ROLLBACKS = [1000, 2000, 3000, 4000, 5000, 6000, 7000, 8000].flatMap((at) => [
-  {
-    at,
-    crash: 'all',
-    point: 'write middle of kv.db after write head of kv.db',
-    unsynced: 'newest',
-    for: 400,
-  },
-  { at: at + 350, crash: 'all', point: 'sync . after write kv.db-journal', unsynced: 'lost' },
-]);
-
 export const NEEDED_SYNCS: readonly NeededSync[] = [
   {
     name: 'journal-3',
@@ -69,17 +57,7 @@ export const NEEDED_SYNCS: readonly NeededSync[] = [
   },
   { name: 'journal-4', subject: 'the database at a commit', file: 'kv.db', callers: COMMIT },
   { name: 'journal-5', subject: "the journal's unlink", file: '.', callers: 'sqlite3PagerCommitPhaseTwo' },
-  {
-    name: 'journal-7',
-    subject: 'the database after a rollback',
-    file: 'kv.db',
-    callers: ROLLBACK,
-    knownMiss: {
-      reason: 'it takes a second power failure right after the recovery',
-      faults: CRASHES_AFTER_ROLLBACKS,
-      healAt: 9000,
-    },
-  },
+  { name: 'journal-7', subject: 'the database after a rollback', file: 'kv.db', callers: ROLLBACK },
 
   { name: 'wal-4', subject: 'the database at the first start', file: 'kv.db', callers: COMMIT },
   { name: 'wal-5', subject: "the log's header", file: 'kv.db-wal', part: 'header', callers: WAL_APPEND },

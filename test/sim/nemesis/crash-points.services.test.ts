@@ -9,6 +9,7 @@ import { isTried } from '../../../src/sim/nemesis/tried-points.ts';
 import { CORPUS_FOLDER } from '../../corpus/stores.ts';
 import { runFirstOfRow } from '../../runner/search/grade/run-row.ts';
 import { loadCluster, runCluster } from '../../systems/services/small-cluster.ts';
+import { toCall } from './mock-cluster.ts';
 
 function runImages(t, row, bug, swarm = '') {
   const read = (name) => readFileSync(join(CORPUS_FOLDER, 'images', name), 'utf8');
@@ -92,7 +93,7 @@ test('a run that goes on with the points waits for one that needs many writes', 
   const plan = {
     name: 'kill-all',
     attempt: 1,
-    crashPoints: [{ name, passes: 1, tried: [], crashCount: 0, isOfRecovery: false }],
+    crashPoints: [{ ...toCall(name), passes: 1, tried: [], crashCount: 0, isOfRecovery: false }],
   };
   const { scenario } = await runInMacrotask(() =>
     runAndJudge(buildWith(1, { kinds: ['kill'], actions: [], plan })),
@@ -124,7 +125,7 @@ test('a point that comes every 300 writes after a start also gets a crash at a l
   });
   await runInMacrotask(() => measureHere());
   const name = 'truncate log after write log';
-  const known = (one, tried) => ({ name: one, passes: 1, tried, crashCount: 0, isOfRecovery: false });
+  const known = (one, tried) => ({ ...toCall(one), passes: 1, tried, crashCount: 0, isOfRecovery: false });
   // Points that never come give the run its length.
   const crashPoints = [
     ...[name, ...'abcdefgh'].map((one) => known(one, [])),

@@ -11,6 +11,13 @@ export const [APPEND, COMPACTION, START, CATCH_UP] = [
   'truncate log',
   'rename copy',
 ];
+
+/** Returns the call that a plain name stands for, such as `write end of log after start`. */
+export function toCall(name) {
+  const words = name.split(' after ')[0].split(' ');
+  return { name, call: words[0], file: words.at(-1), ...(words[2] === 'of' && { part: words[1] }) };
+}
+
 export const TACTICS = {
   aims: [],
   effects: ['crash', 'kill', 'pause', 'isolate', 'cut', 'hold-out', 'hold-in'],
@@ -51,9 +58,10 @@ ${rest}`;
 }
 
 /** Returns what was played, and the acknowledgements. Only the faults of scripts take effect. */
-export function playMock(scenario) {
+/** `disk` can have the `loss` that a power failure reports, and the points that a start passes. */
+export function playMock(scenario, disk = {}) {
   return findScripts(scenario)
-    ? new MockCluster(scenario).play()
+    ? Object.assign(new MockCluster(scenario), disk).play()
     : { scenario, outages: [], acknowledged: [] };
 }
 
@@ -146,7 +154,7 @@ class MockCluster {
       node: host.node,
       ...(host.wasKilled ? { kind: 'noted', note: { kind: 'process-restarted' } } : { kind: 'host-started' }),
     });
-    this.after(2, () => this.pass(host, START));
+    for (const point of this.startPoints ?? [START]) this.after(2, () => this.pass(host, point));
     this.after(4, () => {
       host.isUp = true;
       this.observer.onListen(host.node, 80);
@@ -159,7 +167,7 @@ class MockCluster {
 
   pass(host, point) {
     if (this.stopped.has(host)) return;
-    this.observer.onCrashPoint(host.node, point);
+    this.observer.onCrashPoint(host.node, toCall(point));
     const { trap, stopped } = this;
     if (!trap?.points.includes(point) || this.tick >= trap.until || !this.listVictims(trap).includes(host))
       return;
@@ -171,6 +179,12 @@ class MockCluster {
       stopped.clear();
       for (const victim of this.listVictims(trap)) {
         this.end(victim, trap.effect);
+        if (trap.effect === 'crash')
+          this.observer.onPowerFailure(victim.node, {
+            forms: [trap.unsynced ?? 'drawn'],
+            keepsInherited: false,
+            ...this.loss,
+          });
         this.after(trap.downTicks, () => this.start(victim));
       }
     });

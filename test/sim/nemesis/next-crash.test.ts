@@ -1,9 +1,10 @@
 import test from 'ava';
 import { chooseNextCrash } from '../../../src/sim/nemesis/next-crash.ts';
-import { isBudgetSpent, listCoveredForms } from '../../../src/sim/nemesis/tried-points.ts';
+import { isBudgetSpent } from '../../../src/sim/nemesis/tried-points.ts';
+import { toCall } from './mock-cluster.ts';
 
 const point = (name, more = {}) => ({
-  name,
+  ...toCall(name),
   passes: 9,
   tried: [],
   crashCount: 0,
@@ -40,12 +41,6 @@ test('a point of the recovery is reached by the crash that has first led to it',
     trigger: { name: VARIANT.name, form: 'drawn' },
   });
   t.like(choose([VARIANT, repair], 'crash'), { names: [VARIANT.name], form: 'drawn' });
-});
-
-test('a crash covers the states that equal another, and no distinct one but its own', (t) => {
-  t.deepEqual(listCoveredForms('drawn', ['lost']), ['lost', 'metadata', 'newest', 'drawn', 'delayed']);
-  t.deepEqual(listCoveredForms('metadata', ['lost', 'newest', 'drawn']), ['lost', 'metadata']);
-  t.deepEqual(listCoveredForms('drawn', ['lost', 'newest']), ['metadata', 'drawn']);
 });
 
 test('the budget is not spent while an unlink has had no crash', (t) => {

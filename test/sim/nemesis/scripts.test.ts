@@ -17,6 +17,7 @@ import {
   readCluster,
   START,
   TACTICS,
+  toCall,
 } from './mock-cluster.ts';
 
 const playRow = (name, file) => playMock(readCluster(file).buildRow(name));
@@ -109,12 +110,70 @@ test('each point gets a power failure for each state of the disk, and a drawn on
     const crashes = listActs(run, 'crash-at').filter(({ points }) => `${points}` === point);
     t.deepEqual(
       new Set(crashes.map(({ effect, unsynced = 'drawn' }) => `${effect} ${unsynced}`).sort()),
-      new Set(['crash drawn', 'crash lost', 'crash metadata', 'crash newest']),
+      new Set([
+        'crash drawn',
+        'crash lost',
+        'crash metadata',
+        'crash newest',
+        ...(point === APPEND ? ['kill drawn'] : []),
+      ]),
       point,
     );
   }
   t.deepEqual(run.hits.crashPoints.map(isTried), [true, true, true]);
   t.is(listActs(run, 'crash')[0].unsynced, 'lost');
+});
+
+const playDisk = (disk) => playMock(readCluster({ db: 'hosts: 1' }).buildRow('crash-all'), disk);
+
+test('a state counts as tried only if the disk reports it', (t) => {
+  const listTried = (loss) => playDisk({ loss }).hits.crashPoints.find(({ name }) => name === APPEND).tried;
+  t.deepEqual(listTried({ forms: [] }), []);
+  t.true(listTried({}).includes('delayed'));
+  t.false(listTried({ keepsInherited: true }).includes('delayed'));
+});
+
+test('the keys of interrupted writes are read between a kill and the power failure that follows it', (t) => {
+  const run = playDisk({});
+  const kill = listActs(run, 'crash-at').find(({ effect }) => effect === 'kill');
+  const { at: from } = run.outages.find(({ at }) => at > kill.at);
+  const { at: until } = run.outages.find(({ at }) => at > from);
+  const listKeys = (kind, isDue) =>
+    listActs(run, kind).flatMap(({ at, operation }) => (isDue(at) ? operation.key : []));
+  const read = listKeys('read', (at) => from < at && at < until);
+  t.true(read.includes(listKeys('put', (at) => at < from).at(-1)));
+});
+
+test('the power fails again only if a recovery has left writes to a file of data unsynced', (t) => {
+  const isCut = (...startPoints) =>
+    listActs(playDisk({ startPoints }), 'crash').some(({ unsynced }) => unsynced === 'metadata');
+  t.deepEqual(
+    [isCut('sync db', 'write db'), isCut('write db', 'sync db'), isCut('write pid')],
+    [true, false, false],
+  );
+});
+
+test('keys are overwritten after a crash, and every second run has no hot keys while an unlink is left', (t) => {
+  const listPuts = (attempt, name) => {
+    const cluster = readCluster({ db: 'hosts: 1' });
+    const crashPoints = [{ ...toCall(name), passes: 1, tried: [], crashCount: 0 }];
+    const plan = { name: 'kill-all', attempt, crashPoints };
+    return listActs(playMock(cluster.build(1, { kinds: ['kill'], actions: [], plan })), 'put');
+  };
+  const isHot = (puts) => 2 * new Set(puts.map(({ operation }) => operation.key)).size < puts.length;
+  t.deepEqual([listPuts(1, 'unlink a'), listPuts(2, 'unlink a'), listPuts(1, 'create a')].map(isHot), [
+    false,
+    true,
+    true,
+  ]);
+  const run = playRow('kill-all', { db: 'hosts: 1' });
+  const isWrittenAround = (write) =>
+    listActs(run, 'put').some(
+      ({ at, operation }) =>
+        operation.key === write.operation.key &&
+        run.outages.some((one) => write.at + 20 < one.at && one.until + 20 < at),
+    );
+  t.true(listActs(run, 'put').some(isWrittenAround));
 });
 
 test('kills reach the points of a start and of catching up, and a last restart follows them', (t) => {
@@ -235,10 +294,10 @@ test('a point counts only after the first write, and not on a spared host', (t) 
   const { context, crashPoints } = new Interpreter(
     readCluster({ others: 'dns: { command: a, spared: true }' }).buildRow('kill-all'),
   );
-  crashPoints.addPass(1, 'early');
+  crashPoints.addPass(1, toCall('early'));
   context.lastWrite = { number: 1 };
-  crashPoints.addPass(4, 'spared');
-  crashPoints.addPass(1, APPEND);
+  crashPoints.addPass(4, toCall('spared'));
+  crashPoints.addPass(1, toCall(APPEND));
   t.deepEqual([...crashPoints.points.keys()], [APPEND]);
 });
 

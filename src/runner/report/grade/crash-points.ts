@@ -1,7 +1,13 @@
 /** What the rows say of their crash points. */
 
 import { formatCount, joinWithAnd } from '../../../base/lib/words.ts';
-import { isDangerous, isTearable, isTried, listUntearableLogs } from '../../../sim/nemesis/tried-points.ts';
+import {
+  isDangerous,
+  isTearable,
+  isTried,
+  listUntearableLogs,
+  listUrgentPoints,
+} from '../../../sim/nemesis/tried-points.ts';
 import type { Baseline } from '../../../sim/scenario/baseline.ts';
 import type { Row } from '../../search/grade/row.ts';
 
@@ -10,6 +16,8 @@ export interface CrashPointReport {
   /** Those of the tried points at which only some of the hosts that pass them had stopped. */
   readonly partial: readonly string[];
   readonly untried: readonly string[];
+  /** Those of the untried points that follow a rename, unlink or truncation, and have had no crash at all. */
+  readonly urgent: readonly string[];
 }
 
 const MAX_NAMES = 3;
@@ -21,6 +29,7 @@ export function reportCrashPoints({ crashPoints }: Row): CrashPointReport | unde
     tried: listNames(crashPoints.filter(isTried)),
     partial: listNames(crashPoints.filter((point) => isTried(point) && !point.hasStoppedAll)),
     untried: listNames(crashPoints.filter((point) => !isTried(point))),
+    urgent: listNames(listUrgentPoints(crashPoints)),
   };
 }
 

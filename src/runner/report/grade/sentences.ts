@@ -31,7 +31,7 @@ function describeOutcome(table: StoreTable, isBrief: boolean): string {
     return `the store breaks a promise of its scenario${isByDesign ? ' by its design:' : '; begin with'} (${first.number})${isBrief && !isByDesign ? '' : ` ${summarizeCause(first)}`}${table.error ? `; the table is incomplete: ${table.error}` : ''}`;
   const expected = [...new Set(table.failures.filter((failure) => failure.expected).map(nameFailure))];
   if (table.verdict === 'passed')
-    return `no promise of the scenario was broken${table.failures.some(({ promised }) => promised) ? ', apart from accepted failures' : ''}${expected.length > 0 ? `; the store failed as the scenario expects: ${joinWithAnd(expected)}` : ''}`;
+    return `no promise of the scenario was broken${table.failures.some(({ promised }) => promised) ? ', apart from accepted failures' : ''}${expected.length > 0 ? `; the store failed as the scenario expects: ${joinWithAnd(expected)}` : ''}${describeUrgent(table)}`;
   const isOpen =
     table.unreached.length > 0 ||
     table.rows.some(({ cells }) => Object.values(cells).some(({ promised, reason }) => promised && reason));
@@ -41,6 +41,12 @@ function describeOutcome(table: StoreTable, isBrief: boolean): string {
       ? 'a promise of the scenario could not be tested'
       : 'the grading was stopped, or is still running')
   );
+}
+
+function describeUrgent({ rows }: StoreTable): string {
+  const [first, ...others] = new Set(rows.flatMap((row) => (row.promised && row.crashPoints?.urgent) || []));
+  const rest = others.length > 0 ? ` or at ${formatCount(others.length, 'similar point')}` : '';
+  return first ? `; however, a promised row tried no crash at \`${first}\`${rest}` : '';
 }
 
 /** A pass must not hide the failures beside it. */

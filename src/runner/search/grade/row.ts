@@ -2,7 +2,12 @@
 
 import { formatCount } from '../../../base/lib/words.ts';
 import { BUSY, NEW_LEADERS } from '../../../sim/nemesis/catalogue.ts';
-import { isBudgetSpent, isTried, mergeCrashPoints } from '../../../sim/nemesis/tried-points.ts';
+import {
+  isBudgetSpent,
+  isTried,
+  listUrgentPoints,
+  mergeCrashPoints,
+} from '../../../sim/nemesis/tried-points.ts';
 import { RECOVERY_CHECKERS, UNCHECKED } from '../../../sim/scenario/expectation.ts';
 import type { CrashPoint } from '../../../sim/scenario/rounds/scripts.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
@@ -94,15 +99,17 @@ export class Row {
     return own.length === 0 ? [] : mergeCrashPoints([...own, ...this.sharedPoints]);
   }
 
-  /** The points with which the next run goes on, if some are left and the last run has made progress. */
+  /** The points with which the next run goes on, if the last run has made progress, or another load may reach an urgent one. */
   get continuedPoints(): readonly CrashPoint[] | undefined {
     const countTries = (runs: readonly RunGrade[]): number =>
       mergeCrashPoints(runs.flatMap(({ crashPoints = [] }) => crashPoints)).flatMap(({ tried }) => tried)
         .length;
     const { crashPoints } = this;
     const runs = this.runs.filter((run) => run.crashPoints);
-    const isDue =
-      !crashPoints.every(isTried) && (runs.length === 1 || countTries(runs) > countTries(runs.slice(0, -1)));
+    const hasProgress = runs.length === 1 || countTries(runs) > countTries(runs.slice(0, -1));
+    const isUrgent =
+      runs.length < MAX_CRASH_RUNS && listUrgentPoints(crashPoints).some((one) => !one.isOfRecovery);
+    const isDue = isUrgent || (hasProgress && !crashPoints.every(isTried));
     const hasLoss = this.listKnown().some((failure) => failure.column !== 'reads' && !failure.isAccepted);
     return isDue && !hasLoss ? crashPoints : undefined;
   }

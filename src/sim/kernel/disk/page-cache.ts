@@ -18,7 +18,7 @@ import type { DiskReporter } from './disk-reporter.ts';
 import {
   chooseSurvivors,
   getList,
-  listDistinctForms,
+  listEqualForms,
   listSurvivors,
   listSynced,
   type Survivor,
@@ -109,13 +109,17 @@ export class PageCache<C extends Change> {
       ({ number, tick }) => number <= this.#committedCount || tick < commitTick,
     );
     const [changes, journaled] = [this.#disk.isStalled ? [] : inOrder(pending), new Set(inOrder(committed))];
-    observer?.onPowerFailure?.(host, listDistinctForms(changes, journaled));
     const inherited = new Set(inOrder(pending.filter(({ tick }) => tick < this.#disk.startTick)));
     const writes = changes.filter((one): one is C & Write => one.kind === 'write' && !inherited.has(one));
     const newest = writes.find((write) => write === lastWrite) ?? writes.at(-1);
     const chosen = unsynced
       ? listSurvivors(changes, unsynced, unsynced === 'newest' ? joinAppends([...inherited], newest) : newest)
       : chooseSurvivors(changes, dice, this.#disk, journaled);
+    const lastInherited = [...inherited].findLast(({ kind }) => kind === 'write');
+    observer?.onPowerFailure?.(host, {
+      forms: listEqualForms(changes, chosen, { state: unsynced, newest, committed: journaled }),
+      keepsInherited: chosen.some(({ change }) => change === lastInherited),
+    });
     const all = [pending, ...this.#dropped].flat().sort((a, b) => a.number - b.number);
     const rescued = listSynced(inOrder(all), new Set(this.#reporter?.listRescued(inOrder(all))));
     const byChange = new Map([...chosen, ...rescued].map((survivor) => [survivor.change, survivor]));

@@ -11,7 +11,7 @@
  */
 
 import type { Dice } from '../../../base/lib/random.ts';
-import type { CrashForm, DiskState } from '../../trace/crash-form.ts';
+import { type CrashForm, type DiskState, PLAIN_STATES } from '../../trace/crash-form.ts';
 import type { ByteRange, Change, InodeId, Write } from './change.ts';
 import { BLOCK_BYTES, clipToPages, isAppend, mergeRanges, roundUpToBlock, spansBlocks } from './change.ts';
 
@@ -118,18 +118,39 @@ function dropLastBlock({ offset, length }: ByteRange): ByteRange {
   return { offset, length: Math.max(0, roundUpToBlock(offset + length) - BLOCK_BYTES - offset) };
 }
 
-/** Leaves out each state that equals the one before it, and the draw if it can only repeat a state. */
-export function listDistinctForms(
-  changes: readonly Change[],
-  committed: ReadonlySet<Change>,
+/**
+ * Lists the forms of a power failure for which these survivors stand. A draw counts if it was made, or could only repeat a
+ * state. A tear counts if the newest write can be torn, or there is none.
+ */
+export function listEqualForms<C extends Change>(
+  changes: readonly C[],
+  survivors: readonly Survivor<C>[],
+  {
+    state,
+    newest,
+    committed,
+  }: { state?: DiskState | undefined; newest: Write | undefined; committed: ReadonlySet<Change> },
 ): readonly CrashForm[] {
-  const writes = changes.filter((change) => change.kind === 'write');
-  const isDivisible = (write: Write): boolean => committed.has(write) || spansBlocks(write);
-  const forms: CrashForm[] = ['lost'];
-  if (writes.length < changes.length) forms.push('metadata');
-  if (writes.length > 0) forms.push('newest');
-  if (changes.length > 1 || writes.some(isDivisible)) forms.push('drawn');
+  const isEqual = (others: readonly Survivor<C>[]): boolean =>
+    others.length === survivors.length &&
+    others.every(
+      ({ change, ranges = [] }, index) =>
+        change === survivors[index]?.change &&
+        formatRanges(ranges) === formatRanges(survivors[index].ranges ?? []),
+    );
+  const isDivisible = (one: Change): boolean =>
+    one.kind === 'write' && (committed.has(one) || spansBlocks(one));
+  const forms: CrashForm[] = PLAIN_STATES.filter(
+    (one) => one === state || isEqual(listSurvivors(changes, one, newest)),
+  );
+  if (!state || (changes.length <= 1 && !changes.some(isDivisible))) forms.push('drawn');
+  if (state === 'torn' && (!newest || spansBlocks(newest))) forms.push(state);
+  if (changes.length === 0) forms.push('delayed');
   return forms;
+}
+
+function formatRanges(ranges: readonly ByteRange[]): string {
+  return ranges.map(({ offset, length }) => `${offset}+${length}`).join();
 }
 
 /** Draws a number from 0 to `most`. Both ends are likely, however large `most` is. */

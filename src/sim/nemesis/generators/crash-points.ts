@@ -9,18 +9,11 @@ import type { CrashPoint, Round } from '../../scenario/rounds/scripts.ts';
 import type { CrashForm } from '../../trace/crash-form.ts';
 import type { RareEvent } from '../../trace/event.ts';
 import type { Ticks } from '../context.ts';
-import { type FaultGenerator, LONG, type Stage } from '../generator.ts';
+import { type CrashStage, type FaultGenerator, LONG, type Stage } from '../generator.ts';
 import { type Candidate, chooseNextCrash, countMisses, type NextCrash, testRarity } from '../next-crash.ts';
-import {
-  getFile,
-  isPlainWrite,
-  isTearable,
-  isTried,
-  listCoveredForms,
-  listOpenForms,
-} from '../tried-points.ts';
+import { isTearable, isTried, isWrite, listOpenForms } from '../tried-points.ts';
+import { cutPowerAfterRecovery, readOnceUp, restartAfterTear } from './after-crash.ts';
 import { keepBursting, keepWriting, readUnderLeader } from './crash-requests.ts';
-import { restartAfterTear } from './torn-writes.ts';
 
 /** Small stores often compact their logs after a hundred entries. After so many writes without any news, the script ends. */
 const PATIENT_WRITES = 128;
@@ -60,12 +53,18 @@ export function atEachCrashPoint(kind: 'kill' | 'crash'): FaultGenerator {
 }
 
 export function* playCrashPoints(stage: Stage, round: Round): Ticks {
-  const { context, crashPoints } = stage;
+  const { context, nemesis, client, crashPoints } = stage;
   // A point that comes only once may come with the first writes.
   yield* context.wait(round.at, () => crashPoints.isContinued && crashPoints.hasBegun);
-  const search = new CrashPointSearch(stage, round);
-  const writes = stage.client.canSend ? keepWriting(stage, search.stopped) : keepBursting(stage);
+  const [hosts, lastTick] = [
+    nemesis.choose(round.target),
+    round.until - 2 * (context.stepTicks + DOWN_TICKS),
+  ];
+  const own: CrashStage = { ...stage, hosts, lastTick, stopped: new Set(), holdsWrites: false };
+  const search = new CrashPointSearch(own, round);
+  const writes = client.canSend ? keepWriting(own) : keepBursting(own);
   for (const _ of search.play()) {
+    search.asides = search.asides.filter((aside) => !aside.next().done);
     if (context.limits.hasDefaultPace && search.needsWrites()) writes.next();
     yield;
   }
@@ -83,24 +82,32 @@ function toMissKey({ name, way, tried }: Omit<Candidate, 'misses'>): string {
   return `${way} ${tried} ${name}`;
 }
 
+interface Crash {
+  readonly point: CrashPoint;
+  /** The forms that the disks of the stopped hosts have had. */
+  readonly forms: readonly CrashForm[];
+  /** Whether it has tested too little. */
+  readonly isWeak: boolean;
+}
+
 class CrashPointSearch {
-  /** The hosts that wait at a point for the others. */
-  readonly stopped = new Set<number>();
+  /** The scripts that go on beside the search. */
+  asides: Ticks[] = [];
   crashCount = 0;
-  readonly #stage: Stage;
+  readonly #stage: CrashStage;
   readonly #round: Round;
-  readonly #victims: readonly number[];
   /** The points whose first crash has tested too little. It counts only if no second one succeeds. */
-  readonly #weak = new Set<CrashPoint>();
+  readonly #weak = new Map<CrashPoint, Crash>();
+  /** The writes that a delayed crash has failed to lose, since the next process wrote the same block. */
+  readonly #survivors = new Set<CrashPoint>();
   readonly #misses = new Map<string, number>();
   readonly #lastTick: number;
   readonly #lastWrite: number;
   #lastNews = { news: '', writeCount: 0 };
 
-  constructor(stage: Stage, round: Round) {
-    const { context, nemesis } = stage;
-    [this.#stage, this.#round, this.#victims] = [stage, round, nemesis.choose(round.target)];
-    this.#lastTick = round.until - 2 * context.stepTicks - 2 * DOWN_TICKS;
+  constructor(stage: CrashStage, round: Round) {
+    const { context } = stage;
+    [this.#stage, this.#round, this.#lastTick] = [stage, round, stage.lastTick];
     // A request costs more in a cluster, and other seeds draw the points that a mixed round leaves.
     const share = round.isMixed && context.limits.servers.length > 1 ? 0.5 : 1;
     this.#lastWrite = context.writeCount + share * WRITES_PER_FAILOVER * must(round.failovers, 'a length');
@@ -108,11 +115,11 @@ class CrashPointSearch {
 
   /** A point must come once before it is awaited, so the count of idle writes starts over with each new point. */
   needsWrites(): boolean {
-    const { context, crashPoints } = this.#stage;
+    const { context, crashPoints, holdsWrites, stopped } = this.#stage;
     const news = `${this.crashCount} ${crashPoints.passes.size}`;
     if (news !== this.#lastNews.news) this.#lastNews = { news, writeCount: context.writeCount };
     const lastWrite = this.#lastNews.writeCount + MAX_IDLE_WRITES;
-    return !crashPoints.holdsWrites && (context.writeCount < lastWrite || this.stopped.size > 0);
+    return !holdsWrites && (context.writeCount < lastWrite || stopped.size > 0);
   }
 
   get #hasTime(): boolean {
@@ -138,16 +145,21 @@ class CrashPointSearch {
       yield* this.#letHostLag();
       yield* this.#tryPoints();
     }
-    this.#forgetFirstPasses();
+    // A crash at the first pass of a point counts if the point has not come again.
+    for (const [point, crash] of this.#weak) {
+      const counts = [...(crashPoints.passes.get(point.name)?.counts.values() ?? [])];
+      if (!point.hasStoppedAll || counts.every((count) => count <= 1)) this.#markTried(crash);
+    }
     // A second start reads what the last recovery has made of the files.
     yield* context.wait(this.#lastTick, () => !crashPoints.isRecovering);
-    nemesis.inject({ kind: this.#round.kind, loses: 'all' }, this.#victims, context.tick + 1);
+    nemesis.inject({ kind: this.#round.kind, loses: 'all' }, this.#stage.hosts, context.tick + 1);
   }
 
   /** The others write meanwhile, which also shows the points that only many writes reach. */
   *#letHostLag(writeCount = LAG_WRITES): Ticks<readonly number[]> {
     const { context, nemesis, crashPoints } = this.#stage;
-    const hosts = this.#round.target === 'all' ? nemesis.choose('all-but-leader').slice(0, 1) : this.#victims;
+    const hosts =
+      this.#round.target === 'all' ? nemesis.choose('all-but-leader').slice(0, 1) : this.#stage.hosts;
     const [since, until] = [
       context.writeCount,
       Math.min(this.#lastTick, context.tick + context.limits.failoverTicks),
@@ -165,28 +177,28 @@ class CrashPointSearch {
     const lagTick = context.tick;
     const [host] = yield* this.#letHostLag();
     if (host === undefined || this.#round.target !== 'all') return;
-    crashPoints.holdsWrites = true;
+    this.#stage.holdsWrites = true;
     yield* context.wait(this.#lastTick, () => nemesis.isUp(host));
     const usual = crashPoints.listPassedSince(lagTick);
     yield* context.wait(Math.min(this.#lastTick, context.tick + CATCH_UP_STEPS * context.stepTicks));
-    crashPoints.holdsWrites = false;
+    this.#stage.holdsWrites = false;
     const points = crashPoints
       .listPassedSince(lagTick)
-      .filter((point) => !usual.includes(point) && !isPlainWrite(point));
+      .filter((point) => !usual.includes(point) && !isWrite(point) && point.call !== 'sync');
     if (points.length === 0 || !this.#hasTime) return;
     // A compaction that is due just then would repair the loss, so the seed varies the lag.
     const extraCount = (hashText('lag', context.scenario.seed) >>> 0) % (LAG_WRITES / 2);
     const lagging = yield* this.#letHostLag(LAG_WRITES + extraCount);
-    crashPoints.holdsWrites = true;
+    this.#stage.holdsWrites = true;
     const form = this.#round.kind === 'kill' ? 'kill' : 'lost';
     for (let since = context.tick; this.#hasTime && context.tick < since + context.limits.failoverTicks; ) {
-      const open = points.filter(({ tried }) => tried.length === 0).map(({ name }) => name);
+      const open = points.filter(({ crashCount }) => crashCount === 0).map(({ name }) => name);
       if (open.length === 0) break;
-      if (yield* this.#crashAt(open, form)) since = context.tick;
+      if (yield* this.#try(open, form)) since = context.tick;
     }
     if (this.crashCount > 0 && context.soleWriter)
       yield* readUnderLeader(this.#stage, { ...this.#round, until: this.#lastTick }, lagging);
-    crashPoints.holdsWrites = false;
+    this.#stage.holdsWrites = false;
   }
 
   *#tryPoints(): Ticks {
@@ -197,8 +209,7 @@ class CrashPointSearch {
       if (news !== countNews()) [news, since] = [countNews(), context.writtenKeys.length];
       if (context.writtenKeys.length > since + PATIENT_WRITES) return;
       const { isRecovering, hits } = crashPoints;
-      const candidates = this.#listCandidates();
-      const next = chooseNextCrash(candidates, {
+      const next = chooseNextCrash(this.#listCandidates(), {
         kind: this.#round.kind,
         seed: context.scenario.seed,
         isRecovering,
@@ -210,40 +221,51 @@ class CrashPointSearch {
       }
       const isHit = yield* next.aims[0]?.way === 'shutdown'
         ? this.#shutDown(next)
-        : this.#crashAt(next.names, next.form);
-      if (isHit && next.form === 'delayed') yield* this.#cutPowerBeforeSync();
-      const hit = isHit && candidates.find(({ name }) => name === crashPoints.lastHitPoint.name);
-      // A tear that has been tried is repeated only for the points of its recovery.
-      if (hit && next.form === 'torn' && !isTried(hit))
-        yield* restartAfterTear(this.#stage, this.#victims, this.#lastTick);
+        : this.#try(next.names, next.form);
       if (isRecovering && !isHit) continue;
       for (const aim of next.aims) this.#misses.set(toMissKey(aim), aim.misses + countMisses(aim, isHit));
     }
   }
 
-  /** Ends a delayed crash. The power fails just before the file is synced after all, or at any point once the hosts serve. */
-  *#cutPowerBeforeSync(): Ticks {
-    const { context, crashPoints } = this.#stage;
-    const write = crashPoints.lastHitPoint;
-    let isHit = false;
-    crashPoints.isDelaying = true;
-    while (!isHit && context.tick < this.#lastTick) {
-      const others = crashPoints.isRecovering ? [] : crashPoints.points.keys();
-      isHit = yield* this.#crashAt([`sync ${getFile(write)}`, ...others], 'newest');
-    }
-    crashPoints.isDelaying = false;
-    if (!isHit) write.tried = write.tried.filter((form) => form !== 'delayed');
+  /** Plays a crash with all that belongs to it, and returns whether the hosts came to one of the points. */
+  *#try(names: readonly string[], form: CrashForm): Ticks<boolean> {
+    const crash = yield* this.#crashAt(names, form);
+    if (!crash) return false;
+    const { point } = crash;
+    let isComplete = true;
+    if (form === 'delayed') isComplete = yield* this.#cutPowerBeforeSync(point);
+    // A tear that has been tried is repeated only for the points of its recovery.
+    else if (form === 'torn' && !isTried(point)) isComplete = yield* restartAfterTear(this.#stage, point);
+    else if (form !== 'kill') this.asides.push(cutPowerAfterRecovery(this.#stage));
+    if (isComplete) this.#markTried(crash);
+    return true;
   }
 
-  /** A crash at the first pass of a point counts only if the point has not come again. */
-  #forgetFirstPasses(): void {
-    const { passes } = this.#stage.crashPoints;
-    for (const point of this.#weak)
-      if (
-        point.hasStoppedAll &&
-        [...(passes.get(point.name)?.counts.values() ?? [])].some((count) => count > 1)
-      )
-        point.tried = [];
+  #markTried(crash: Crash): void {
+    const { point, forms, isWeak } = crash;
+    const hasKills = this.#round.kind === 'kill' || this.#stage.context.limits.scripts?.row?.hasKills;
+    if (!this.#weak.delete(point) && isWeak && point.tried.length === 0) this.#weak.set(point, crash);
+    else point.tried = [...new Set([...point.tried, ...forms, ...(hasKills ? [] : (['delayed'] as const))])];
+  }
+
+  /**
+   * Ends a delayed crash, and returns whether the write is lost or had been synced. The power fails just before the file is
+   * synced after all, or at any point once the hosts serve. The next write survives, unless that would keep this one too.
+   */
+  *#cutPowerBeforeSync(write: CrashPoint): Ticks<boolean> {
+    const { context, crashPoints } = this.#stage;
+    const keepsNext = write.call === 'write' && write.part !== 'end' && !this.#survivors.has(write);
+    let crash: Crash | undefined;
+    crashPoints.delayed = write;
+    this.asides.push(readOnceUp(this.#stage, context.listDoubtfulKeys()));
+    while (!crash && context.tick < this.#lastTick) {
+      const others = crashPoints.isRecovering ? [] : crashPoints.points.keys();
+      crash = yield* this.#crashAt([`sync ${write.file}`, ...others], keepsNext ? 'newest' : 'metadata');
+    }
+    crashPoints.delayed = undefined;
+    const isKept = [...crashPoints.losses.values()].some(({ keepsInherited }) => keepsInherited);
+    if (isKept) this.#survivors.add(write);
+    return crash !== undefined && !isKept;
   }
 
   #listCandidates(): readonly Candidate[] {
@@ -259,7 +281,7 @@ class CrashPointSearch {
       return firstTick + context.stepTicks <= context.tick ? 'load' : 'later';
     };
     return [...crashPoints.points.values()].map((point) => {
-      const candidate = { ...point, tried: this.#weak.has(point) ? [] : point.tried, way: findWay(point) };
+      const candidate = { ...point, way: findWay(point) };
       return { ...candidate, misses: this.#misses.get(toMissKey(candidate)) ?? 0 };
     });
   }
@@ -268,33 +290,29 @@ class CrashPointSearch {
   *#shutDown(next?: NextCrash): Ticks<boolean> {
     const { context, nemesis, crashPoints } = this.#stage;
     yield* context.wait(this.#lastTick, () => crashPoints.hasBegun && !crashPoints.isRecovering);
-    const numbers = nemesis.permit(this.#round, this.#victims);
+    const numbers = nemesis.permit(this.#round, this.#stage.hosts);
     yield;
     if (numbers.length === 0 || !this.#hasTime) return false;
-    nemesis.log.add({
-      kind: 'signal',
-      name: 'SIGTERM',
-      at: context.tick + 1,
-      hosts: { kind: 'numbers', numbers },
-    });
+    const hosts = { kind: 'numbers', numbers } as const;
+    nemesis.log.add({ kind: 'signal', name: 'SIGTERM', at: context.tick + 1, hosts });
     crashPoints.stopping = numbers;
     const until = Math.min(this.#lastTick, context.tick + context.limits.failoverTicks);
     let isHit = false;
     while (!isHit && context.tick < until && crashPoints.stopping.length > 0)
-      isHit = yield* this.#crashAt(next?.names ?? [], next?.form ?? 'kill');
+      isHit = yield* this.#try(next?.names ?? [], next?.form ?? 'kill');
     crashPoints.hasShutDown ||= isHit || crashPoints.stopping.length === 0;
     crashPoints.stopping = [];
     if (!isHit) nemesis.inject({ kind: this.#round.kind, loses: 'all' }, numbers, context.tick + DOWN_TICKS);
     return isHit;
   }
 
-  /** Waits for the points during one step, and returns whether the hosts were ended at one of them. */
-  *#crashAt(names: readonly string[], form: CrashForm): Ticks<boolean> {
-    const { context, nemesis, crashPoints } = this.#stage;
+  /** Waits for the points during one step, and ends the hosts at the first one. */
+  *#crashAt(names: readonly string[], form: CrashForm): Ticks<Crash | undefined> {
+    const { context, nemesis, crashPoints, stopped } = this.#stage;
     const { tick: at, stepTicks, limits } = context;
     // Other points are due as soon as the recovery is over, and each write until then is wasted.
     const until = Math.min(at + (crashPoints.isRecovering ? SHORT_STEP_TICKS : stepTicks), this.#lastTick);
-    const numbers = nemesis.permit(this.#round, this.#victims);
+    const numbers = nemesis.permit(this.#round, this.#stage.hosts);
     const points = names.flatMap((name) => crashPoints.points.get(name) ?? []);
     // The other hosts may need a new leader before they come to a rare point. Hosts that start together need no time.
     const waitTicks = Math.min(
@@ -306,16 +324,17 @@ class CrashPointSearch {
     // Hosts that return alone can elect one of their own, and so spread a loss that the others would have repaired.
     const mayLag =
       numbers.length > 1 &&
-      !crashPoints.isDelaying &&
+      !crashPoints.delayed &&
       points[0]?.crashCount === 0 &&
       until + waitTicks + limits.failoverTicks < this.#lastTick;
     const lagTicks =
       mayLag && hashText(`${at}`, context.scenario.seed) % CRASHES_PER_LAG === 0 ? limits.failoverTicks : 0;
-    // A torn record may destroy only the next one, so that must not be an overwrite which is still on its way.
-    const extraTicks = form === 'torn' ? stepTicks : 0;
+    // No write may still be on its way: a torn record may destroy only the next one, and after a kill the reads come first.
+    const extraTicks = form === 'torn' || form === 'delayed' ? stepTicks : 0;
     const fields = {
       at,
-      until,
+      // The hosts run in the last tick before the next act is armed.
+      until: until + 1,
       points: names,
       waitTicks,
       downTicks: DOWN_TICKS + extraTicks,
@@ -330,60 +349,57 @@ class CrashPointSearch {
       numbers.length > 0 && names.length > 0
         ? nemesis.log.add({ kind: 'crash-at', hosts: { kind: 'numbers', numbers }, ...fields, ...effect })
         : [];
+    crashPoints.losses.clear();
     const wasPassed = new Set(crashPoints.passes.keys());
     let name: string | undefined;
     const countStops = (): number => {
       for (const event of context.events)
         if (event.kind === 'crash-point-reached') {
           name = event.point;
-          this.stopped.add(context.toHost(event.node));
+          stopped.add(context.toHost(event.node));
         }
-      return this.stopped.size;
+      return stopped.size;
     };
     do yield;
     while (countStops() === 0 && context.tick < until);
     const reached = names.find((one) => one === name);
-    if (act && !reached) nemesis.log.idle.add(act);
-    if (!act || !reached) return false;
+    if (act?.kind === 'crash-at' && !reached) nemesis.log.cancel(act, context.tick);
+    if (!act || !reached) return undefined;
     // The saved act waits longer, since shrinking moves the point. It still ends before the heal.
     nemesis.log.replace(act, {
       ...act,
-      ...{ points: [reached], until: Math.min(this.#lastTick, at + LONG * limits.failoverTicks) },
+      ...{ points: [reached], until: Math.min(this.#lastTick + 1, at + LONG * limits.failoverTicks) },
     });
     yield* context.wait(this.#round.until, () => countStops() > 0 && context.events.some(isEnd));
-    const holders = numbers.filter((host) => crashPoints.passes.get(reached)?.counts.has(host));
-    const hasStoppedAll = holders.every((host) => this.stopped.has(host));
-    const point = crashPoints.points.get(reached);
-    if (point && !crashPoints.isDelaying)
-      this.#countCrash(point, form, hasStoppedAll, wasPassed.has(reached));
+    const point = crashPoints.delayed ?? must(crashPoints.points.get(reached), 'the awaited point');
+    const losses = [...stopped].map((host) => crashPoints.losses.get(host));
+    const isWeak = !crashPoints.delayed && this.#countCrash(point, form, wasPassed.has(reached));
+    crashPoints.unsynced.clear();
     nemesis.record(this.#round, numbers, context.tick + extraTicks + 1);
-    const others = lagTicks > 0 ? numbers.filter((host) => !this.stopped.has(host)) : [];
-    this.stopped.clear();
+    const others = lagTicks > 0 ? numbers.filter((host) => !stopped.has(host)) : [];
+    stopped.clear();
     crashPoints.stopping &&= [];
     if (others.length > 0)
       yield* context.wait(nemesis.record(this.#round, others, context.tick + extraTicks + lagTicks).until);
-    return true;
+    const forms = losses[0]?.forms.filter((one) => losses.every((loss) => loss?.forms.includes(one))) ?? [];
+    return { point, forms: isKill ? [form] : forms, isWeak };
   }
 
-  #countCrash(point: CrashPoint, form: CrashForm, hasStoppedAll: boolean, wasPassed: boolean): void {
-    const { context, nemesis, crashPoints } = this.#stage;
-    point.hasStoppedAll ||= hasStoppedAll;
+  /** Returns whether the crash has tested too little. */
+  #countCrash(point: CrashPoint, form: CrashForm, wasPassed: boolean): boolean {
+    const { nemesis, crashPoints, hosts, stopped } = this.#stage;
+    const passers = crashPoints.passes.get(point.name)?.counts;
+    point.hasStoppedAll ||= hosts.every((host) => stopped.has(host) || !passers?.has(host));
     // A host may have been starting alone, or may have passed the point just before it was awaited.
     const mayStopAll = point.isOfRecovery
-      ? nemesis.outages.at(-1)?.hosts.length !== this.#victims.length
-      : this.stopped.size > 1 && this.#isRare(point);
-    const isWeak =
-      (!wasPassed && !point.isOfRecovery && form !== 'torn') || (!point.hasStoppedAll && mayStopAll);
-    if (this.#weak.delete(point)) point.tried = [];
-    else if (isWeak && point.tried.length === 0) this.#weak.add(point);
+      ? nemesis.outages.at(-1)?.hosts.length !== hosts.length
+      : stopped.size > 1 && this.#isRare(point);
     // The pass that has just been interrupted has left nothing to destroy.
     if (!wasPassed) crashPoints.passes.delete(point.name);
-    const distinct = [...this.stopped].flatMap((host) => crashPoints.distinctForms.get(host) ?? []);
     point.crashCount += 1;
-    const barred = form === 'kill' || context.limits.scripts?.row?.hasKills ? [] : (['delayed'] as const);
-    point.tried = [...new Set([...point.tried, ...listCoveredForms(form, distinct), ...barred])];
     crashPoints.hits = [...(point.isOfRecovery ? crashPoints.hits : []), { name: point.name, form }];
     this.crashCount += 1;
+    return (!wasPassed && !point.isOfRecovery && form !== 'torn') || (!point.hasStoppedAll && mayStopAll);
   }
 
   #isRare(point: CrashPoint): boolean {

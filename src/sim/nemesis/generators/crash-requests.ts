@@ -5,18 +5,23 @@ import { NEVER } from '../../../base/lib/ratio.ts';
 import type { Key } from '../../../base/model/ids.ts';
 import type { Round } from '../../scenario/rounds/scripts.ts';
 import type { Ticks } from '../context.ts';
-import type { Stage } from '../generator.ts';
+import type { CrashStage, Stage } from '../generator.ts';
+import { listUrgentPoints } from '../tried-points.ts';
 import { awaitWrite } from './outages.ts';
 
 const BATCH_SIZE = 4;
 const OLD_READS = 16;
 
 /**
- * Three writes of four go to hot keys, since many stores compact only when most of their records are dead. Each crash
- * retires the keys so far, so that no later write hides a loss.
+ * Three writes of four go to hot keys, since many stores compact only when most of their records are dead. Others need
+ * many keys, so every second run writes only new ones while a rename, unlink or truncation is left.
+ *
+ * Each crash retires the keys so far, so that no later write hides a loss. Only a few are changed on both sides of it.
  */
-export function* keepWriting({ context, client, nemesis }: Stage, stopped: ReadonlySet<number>): Ticks {
-  let [hotKeys, oldKeys]: [readonly Key[], Key[]] = [[], []];
+export function* keepWriting({ context, client, nemesis, stopped }: CrashStage): Ticks {
+  const { attempt = 0, crashPoints = [] } = context.limits.scripts?.row ?? {};
+  const hasHotKeys = attempt % 2 === 0 || listUrgentPoints(crashPoints).length === 0;
+  let [hotKeys, oldKeys, lastingKeys]: [readonly Key[], Key[], Key[]] = [[], [], []];
   let [isServed, outageCount] = [true, 0];
   for (let turn = 0; ; turn += 1) {
     if (stopped.size > 0 || outageCount < nemesis.outages.length) [hotKeys, oldKeys] = [[], []];
@@ -26,9 +31,12 @@ export function* keepWriting({ context, client, nemesis }: Stage, stopped: Reado
     const [since, ackCount] = [context.writeCount, context.writtenKeys.length];
     if (isServed && turn % 8 === 0) oldKeys.push(...client.writeChangeable());
     if (turn % 8 === 2) for (const key of oldKeys.splice(0)) client.change(key, host);
+    if (isServed && turn % 8 === 4) lastingKeys.push(...client.writeChangeable());
+    if (isServed && turn % 8 === 6)
+      for (const key of lastingKeys.splice(0, lastingKeys.length - 2)) client.change(key, host);
     if (isServed) for (const key of hotKeys) client.write(host, key);
     const newKeys = client.writeMany(host, isServed || stopped.size > 0 ? BATCH_SIZE - hotKeys.length : 1);
-    if (client.mayOverwrite && hotKeys.length === 0) hotKeys = newKeys.slice(1);
+    if (hasHotKeys && client.mayOverwrite && hotKeys.length === 0) hotKeys = newKeys.slice(1);
     yield;
     const last = Math.max(since, context.writeCount - 1);
     yield* context.wait(context.tick + context.stepTicks, () => context.hasWritten(last));

@@ -155,7 +155,9 @@ function drawOutage(
     ...(form === 'forever' ? { forever: true } : { until }),
     [entryKind]: hitsLeader ? 'leader' : hosts,
     ...(entryKind === 'crash' && { disk: kind === 'lost' ? kind : 'kept' }),
-    ...(kind === 'crash' && runsServices && loses === 'all' && { unsynced: 'lost' }),
+    ...(kind === 'crash' &&
+      runsServices &&
+      loses !== 'some' && { unsynced: loses === 'all' ? 'lost' : 'metadata' }),
   };
   if (form || hitsLeader || hosts.length === 1 || random.coin('together')) return [entry];
   const last = random.pick('last', hosts);

@@ -1,6 +1,6 @@
 /** The faults of rounds, as plain data. `sim/nemesis` has the scripts that they name. */
 
-import type { CrashForm } from '../../trace/crash-form.ts';
+import type { CrashForm, PointCall } from '../../trace/crash-form.ts';
 import type { SwarmKind } from '../swarm/kinds.ts';
 
 export interface Scripts {
@@ -34,7 +34,7 @@ export interface Fault {
    */
   readonly form?: 'plain' | 'forever' | 'alone' | 'lost-reply' | 'hold-in' | 'hold-out' | undefined;
   /** How much of the unsynced data a power failure loses. By default, the seed decides. */
-  readonly loses?: 'all' | 'some' | undefined;
+  readonly loses?: 'all' | 'contents' | 'some' | undefined;
   /** The other ends of the links that a partition affects. By default, all other servers. */
   readonly peers?: readonly number[] | undefined;
 }
@@ -72,8 +72,7 @@ export interface Round extends Step {
   readonly until: number;
 }
 
-export interface CrashPoint {
-  readonly name: string;
+export interface CrashPoint extends PointCall {
   /** How often one host has passed it in one run, at most. */
   passes: number;
   /** Whether only hosts that were recovering from a fault have passed it. */

@@ -74,15 +74,16 @@ export class CrashPoints {
         else if (call !== 'print') lastChange = step;
         const crash = this.#find(host);
         if (!(crash || observer?.onCrashPoint) || (startup && startup.readyTick === undefined)) return false;
-        const points = [this.#names.format(step, previous)];
+        const points = [this.#names.describe(step, previous)];
         // Records with a time of day look like messages, but a program seldom syncs those.
-        if (step.isTearable && (call === 'write' || syncedPaths.has(path)))
-          points.push(TEARABLE_WRITE + this.#names.formatPath(path, folder));
-        for (const point of points)
-          observer?.onCrashPoint?.(host, point, call === 'sync' ? 'sync' : 'change');
+        if (step.isTearable && (call === 'write' || syncedPaths.has(path))) {
+          const file = this.#names.formatPath(path, folder);
+          points.push({ name: TEARABLE_WRITE + file, call: 'write', file, part: 'blocks' });
+        }
+        for (const point of points) observer?.onCrashPoint?.(host, point);
         if (!crash) return false;
-        for (const point of points) this.#unreached.get(crash.act)?.add(point);
-        const names = [...points, this.#names.format(step, previous, 'general')];
+        for (const { name } of points) this.#unreached.get(crash.act)?.add(name);
+        const names = [...points.map(({ name }) => name), this.#names.format(step, previous, 'general')];
         const name = names.find((one) => crash.points.includes(one));
         if (name === undefined) return false;
         if (observer?.breakpoint?.host === host) observer.breakpoint.onHalt?.(kernel.now, step.readStack?.());

@@ -2,7 +2,9 @@
  * Names crash points. A name must be the same on each replica and under each seed, so it depends on nothing but the two
  * calls. `*` stands for what looks like a number, a key or a random part.
  */
+import { assert } from '../../../base/lib/assert.ts';
 import type { FileStep } from '../../../sim/kernel/crash-points.ts';
+import type { PointCall } from '../../../sim/trace/crash-form.ts';
 
 /** As in `wal`, `MANIFEST`, `raftState` and `WiredTigerHS`. */
 const WORD = /^(?:[a-z]+|[A-Z]+|[A-Z]?[a-z]{2,}(?:[A-Z][a-z]{2,})*|(?:[A-Z][a-z]{3,})+[A-Z]{2})$/;
@@ -35,6 +37,18 @@ export class PointNames {
     const call = formatCall(step);
     if (step.call === 'print' || (step.call === 'sync' && detail === 'general')) return call;
     return `${call} after ${previous ? formatCall(previous) : 'start'}`;
+  }
+
+  describe(step: FileStep, previous: FileStep | undefined): PointCall {
+    const { call, path, target, folder, part } = step;
+    assert(call !== 'map', 'a mapping has no crash point');
+    return {
+      name: this.format(step, previous),
+      call: call === 'empty' ? 'truncate' : call,
+      file: this.formatPath(target || path, folder),
+      part,
+      isFirstWrite: previous?.path === path && ['create', 'empty', 'truncate'].includes(previous.call),
+    };
   }
 
   formatPath(absolute: string, folder: string): string {

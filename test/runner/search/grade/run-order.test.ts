@@ -1,8 +1,10 @@
 /** Which rows of `grade` run, how often, and in which order. */
 
 import test from 'ava';
+import { describeVerdict } from '../../../../src/runner/report/grade/sentences.ts';
 import { formatGradeReport } from '../../../../src/runner/report/grade/terminal.ts';
 import { PLAIN } from '../../../../src/runner/report/terminal/paint.ts';
+import { toCall } from '../../../sim/nemesis/mock-cluster.ts';
 import { failure, grade, LOST, TESTED } from './mock-grading.ts';
 
 test('when the time is over, exactly the promised rows still run', async (t) => {
@@ -95,12 +97,16 @@ test('a row goes on with its crash points while it makes progress, and names tho
 });
 
 test('the rows share their crash points but not their tries, and name a rename that is left', async (t) => {
-  const run = (name, tried) => ({ crashPoints: [{ name, passes: 9, tried, crashCount: 1 }] });
-  const { row, remarks } = await grade({
+  const run = (name, tried) => ({ crashPoints: [{ ...toCall(name), passes: 9, tried, crashCount: 1 }] });
+  const { report, row, remarks } = await grade({
     'kill-all': run('write log', ['kill']),
     'crash-all': run('rename a to b', ['lost']),
   });
-  t.like(row['kill-all'], { runs: 2, crashPoints: { tried: ['write log'], untried: ['rename a to b'] } });
+  t.like(row['kill-all'], { runs: 5, crashPoints: { tried: ['write log'], untried: ['rename a to b'] } });
+  t.regex(
+    describeVerdict(report.stores[0]),
+    /was broken; however, a promised row tried no crash at `rename a to b`$/,
+  );
   t.regex(remarks.join(), /not tried: `rename a to b`.*in the first start or in a shutdown/);
   t.notRegex(remarks.join(), /no compaction/);
   t.regex((await grade({ 'kill-all': run('write log', ['kill']) })).remarks.join(), /no compaction was seen/);

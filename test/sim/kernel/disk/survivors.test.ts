@@ -1,11 +1,7 @@
 import test from 'ava';
 import { Dice } from '../../../../src/base/lib/random.ts';
 import type { Change } from '../../../../src/sim/kernel/disk/change.ts';
-import {
-  chooseSurvivors,
-  listDistinctForms,
-  listSurvivors,
-} from '../../../../src/sim/kernel/disk/survivors.ts';
+import { chooseSurvivors, listEqualForms, listSurvivors } from '../../../../src/sim/kernel/disk/survivors.ts';
 import { RandomStreams } from '../../../../src/sim/world/random-streams.ts';
 
 /** Returns the distinct outcomes of many power failures, sorted. A write is shown as its surviving ranges. */
@@ -159,15 +155,32 @@ test('a torn write loses only its last block, and the seed can draw that too', (
   }
 });
 
-test('the draw is skipped only if the named states are all of its outcomes', (t) => {
+/** Lists the forms that a power failure in this state stands for. */
+function listForms(changes, state) {
+  const newest = changes.findLast(({ kind }) => kind === 'write');
+  return listEqualForms(changes, listSurvivors(changes, state, newest), {
+    state,
+    newest,
+    committed: new Set(),
+  });
+}
+
+test('a power failure stands for the states with an equal disk, and for a draw that has no other outcome', (t) => {
   const resize: Change = { kind: 'resize', inode: 1, size: 0 };
-  for (const changes of [[], [resize], [write(0, 5)]])
-    t.is(listDistinctForms(changes, new Set()).length, listOutcomes(changes).length);
-  t.deepEqual(listDistinctForms([write(4000, 200)], new Set()), ['lost', 'newest', 'drawn']);
+  t.deepEqual(listForms([], 'lost'), ['lost', 'metadata', 'newest', 'drawn', 'delayed']);
+  t.deepEqual(listForms([resize], 'metadata'), ['metadata', 'newest', 'drawn']);
+  t.deepEqual(listForms([write(0, 5)], 'metadata'), ['lost', 'metadata', 'drawn']);
+  t.deepEqual([listOutcomes([resize]).length, listOutcomes([write(0, 5)]).length], [2, 2]);
+  t.deepEqual(listForms([write(4000, 200)], 'newest'), ['newest']);
+});
+
+test('a tear counts only if it has torn a write', (t) => {
+  t.deepEqual(listForms([write(4000, 200)], 'torn'), ['torn']);
+  t.false(listForms([write(0, 5)], 'torn').includes('torn'));
 });
 
 test('several small changes get a draw, since they have more outcomes than named states', (t) => {
   const changes = [write(0, 5), write(4096, 5)];
-  t.deepEqual(listDistinctForms(changes, new Set()), ['lost', 'newest', 'drawn']);
+  t.deepEqual(listForms(changes, 'lost'), ['lost', 'metadata']);
   t.deepEqual(listOutcomes(changes), ['', '0+5', '0+5 4096+5', '4096+5']);
 });

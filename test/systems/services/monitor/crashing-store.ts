@@ -23,7 +23,7 @@ export async function play(scenario: Scenario, improvised: readonly Act[] = []) 
           log.push(`${event['node']} ${fact['text'] ?? fact['point'] ?? fact.kind}`);
           ticks.push(event.tick);
         },
-        sockets: { record: () => {}, findsOrigins: false, onCrashPoint: (_, point) => points.add(point) },
+        sockets: { record: () => {}, findsOrigins: false, onCrashPoint: (_, { name }) => points.add(name) },
       },
       { improvise: (tick) => improvised.filter(({ at }) => at === tick) },
     ),
