@@ -37,7 +37,6 @@ export function printReruns(
 ): Scenario {
   const { scenario, events, sockets = [], disks = [] } = recording;
   const run = { scenario, events, sockets, disks, outcome: { ...recording, unreachedGoals: [] } };
-  const budget = new Budget(timeMs);
   const reruns = beginReruns(run, story.checker, witness, limitRuns('rerunning with one change', timeMs));
   if (reruns === undefined) return scenario;
   const { lines, crash, stop } = tellReruns(reruns);
@@ -50,6 +49,6 @@ export function printReruns(
     ...lines.flatMap((line) => wrapText(`– ${line}`, '  ', '    ')),
     ...formatFileCalls({ fileCalls }, paint),
   ]);
-  if (stop) printStacks(file, scenario, [{ stops: [stop] }], paint, budget, `${stop.tick} ms`);
+  if (stop) printStacks(file, scenario, [{ stops: [stop] }], paint, new Budget(timeMs), `${stop.tick} ms`);
   return reruns.run.scenario;
 }

@@ -165,7 +165,8 @@ export class ClusterWatch implements SocketObserver {
       const texts = (lastOutput.get(host as NodeId) ?? []).flatMap((event) =>
         event.kind === 'noted' && event.note.kind === 'said' ? event.note.text : [],
       );
-      const last = cue?.hasServerError && texts.findLast((text) => /^\S.*\w/.test(text));
+      const last =
+        cue?.hasServerError && !texts.some(reportsTrouble) && texts.findLast((text) => /^\S.*\w/.test(text));
       return texts.flatMap((text) =>
         text === last || reportsTrouble(text) ? `${name(host)} prints: ${text}` : [],
       );
