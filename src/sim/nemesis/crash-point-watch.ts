@@ -19,8 +19,8 @@ export class CrashPointWatch {
   readonly isContinued: boolean;
   /** What the disk of each host has reported of the latest crash at a point. */
   readonly losses = new Map<number, PowerLoss>();
-  /** For each file, the hosts that have written it since that crash, and have not synced it since. */
-  readonly unsynced = new Map<string, Set<number>>();
+  /** The files that have been written since that crash, and not synced again, each after its host. */
+  readonly unsynced = new Set<string>();
   /** The latest crash at a point under load, and those that have interrupted its recovery. */
   hits: readonly NonNullable<CrashPoint['trigger']>[] = [];
   /** The write of a delayed crash, from the kill to the power failure. The points of that start belong to the row of kills. */
@@ -64,10 +64,10 @@ export class CrashPointWatch {
     return !hasWritten || !this.#nemesis.isUp(host);
   }
 
-  /** A file that is never synced holds no data. */
-  get hasUnsyncedData(): boolean {
+  /** A file that is never synced may be a log of messages. If it holds data, a single power failure shows that. */
+  hasUnsyncedData(host: number): boolean {
     return [...this.points.values()].some(
-      ({ call, file }) => call === 'sync' && this.unsynced.get(file)?.size,
+      ({ call, file }) => call === 'sync' && this.unsynced.has(`${host} ${file}`),
     );
   }
 
@@ -78,8 +78,8 @@ export class CrashPointWatch {
   addPass(host: number, passed: PointCall): void {
     const { name, call, file } = passed;
     if (!this.hasBegun || !this.#context.limits.groups.some(({ hosts }) => hosts.includes(host))) return;
-    if (isWrite(passed)) this.unsynced.set(file, (this.unsynced.get(file) ?? new Set()).add(host));
-    if (call === 'sync') this.unsynced.get(file)?.delete(host);
+    if (isWrite(passed)) this.unsynced.add(`${host} ${file}`);
+    if (call === 'sync') this.unsynced.delete(`${host} ${file}`);
     if ((this.delayed || this.points.size >= MAX_LISTED_POINTS) && !this.points.has(name)) return;
     if (!this.#cutsPower && isTearable(passed)) return;
     const isStopping = this.stopping.includes(host);

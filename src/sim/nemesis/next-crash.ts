@@ -88,8 +88,17 @@ export function chooseNextCrash(
     due.filter((point) => ways.includes(point.way) && listOpenForms(point, kind).includes(form));
   if (isRecovering) return { form, names: listNames(list('crash', 'chance')), aims: [] };
   if (lead.way === 'shutdown') return { form, names: listNames(list('shutdown')), aims: list('shutdown') };
-  if (lead.way !== 'crash')
-    return { form, names: listNames(list('load', 'crash', 'chance')), aims: list('load', 'later', 'chance') };
+  if (lead.way !== 'crash') {
+    const aims = list('load', 'later', 'chance');
+    // A temporary file is truncated only if a crash has left it behind.
+    const overdue = aims.filter(
+      (one) => one.call === 'truncate' && one.tried.length === 0 && getDelay(one) > 0,
+    );
+    const causes = points.filter(
+      ({ call, file }) => call === 'create' && overdue.some((one) => one.file === file),
+    );
+    return { form, names: listNames([...list('load', 'crash', 'chance'), ...causes]), aims };
+  }
   // Any crash leads to a plain start, and one at the most frequent point comes soonest. Other points need a certain damage.
   const trigger = findTrigger(lead, points);
   const aims = due.filter(

@@ -47,11 +47,16 @@ export function isTried(point: CrashPoint): boolean {
   return point.tried.includes('kill') || listOpenForms(point, 'crash').length === 0;
 }
 
-/** Returns the renames, unlinks and truncations that have had no crash, except for those of a repair. */
+/** Returns the renames, unlinks and truncations that have had no crash after any change. A recovery does not stand in for the load. */
 export function listUrgentPoints(points: readonly CrashPoint[]): readonly CrashPoint[] {
-  return points.filter(
-    (point) => isDangerous(point) && point.tried.length === 0 && !isOfRepair(point, points),
-  );
+  const tried = points.filter((point) => isDangerous(point) && point.tried.length > 0);
+  const isCovered = ({ call, file, isOfRecovery }: CrashPoint): boolean =>
+    tried.some((one) => one.call === call && one.file === file && (isOfRecovery || !one.isOfRecovery));
+  return points.filter((point) => isDangerous(point) && !isCovered(point) && !isOfRepair(point, points));
+}
+
+export function needsOtherLoad(points: readonly CrashPoint[]): boolean {
+  return listUrgentPoints(points).some(({ isOfRecovery, isOfShutdown }) => !isOfRecovery && !isOfShutdown);
 }
 
 /** Returns the files whose appends have met a power failure, although none of them could be torn. */

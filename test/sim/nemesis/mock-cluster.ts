@@ -58,7 +58,7 @@ ${rest}`;
 }
 
 /** Returns what was played, and the acknowledgements. Only the faults of scripts take effect. */
-/** `disk` can have the `loss` that a power failure reports, and the points that a start passes. */
+/** `disk` can have the `loss` that a power failure reports, `startPoints`, and `sharesBlocks` if all writes go to one block. */
 export function playMock(scenario, disk = {}) {
   return findScripts(scenario)
     ? Object.assign(new MockCluster(scenario), disk).play()
@@ -182,7 +182,7 @@ class MockCluster {
         if (trap.effect === 'crash')
           this.observer.onPowerFailure(victim.node, {
             forms: [trap.unsynced ?? 'drawn'],
-            keepsInherited: false,
+            keepsInherited: this.sharesBlocks === true && trap.unsynced === 'newest',
             ...this.loss,
           });
         this.after(trap.downTicks, () => this.start(victim));

@@ -43,6 +43,12 @@ test('a point of the recovery is reached by the crash that has first led to it',
   t.like(choose([VARIANT, repair], 'crash'), { names: [VARIANT.name], form: 'drawn' });
 });
 
+test('an overdue truncation is brought about by a crash that leaves its file behind', (t) => {
+  const created = point('create new', { tried: ['kill'] });
+  const listAwaited = (misses) => choose([created, point('truncate new', { misses })]).names;
+  t.deepEqual([listAwaited(0), listAwaited(99)], [['truncate new'], ['truncate new', created.name]]);
+});
+
 test('the budget is not spent while an unlink has had no crash', (t) => {
   const isSpent = (name) => isBudgetSpent([...new Array(40).fill(DONE), point(name)]);
   t.deepEqual([isSpent('sync a'), isSpent('unlink a')], [true, false]);

@@ -133,6 +133,16 @@ test('a state counts as tried only if the disk reports it', (t) => {
   t.false(listTried({ keepsInherited: true }).includes('delayed'));
 });
 
+test('if the next write has kept that of a killed process, a second power failure keeps neither', (t) => {
+  const run = playDisk({ sharesBlocks: true });
+  const crashes = listActs(run, 'crash-at');
+  const states = crashes
+    .filter((_, index) => crashes[index - 1]?.effect === 'kill')
+    .map(({ unsynced }) => unsynced);
+  t.deepEqual(states, ['newest', 'metadata']);
+  t.true(run.hits.crashPoints.find(({ name }) => name === APPEND).tried.includes('delayed'));
+});
+
 test('the keys of interrupted writes are read between a kill and the power failure that follows it', (t) => {
   const run = playDisk({});
   const kill = listActs(run, 'crash-at').find(({ effect }) => effect === 'kill');
@@ -153,7 +163,7 @@ test('the power fails again only if a recovery has left writes to a file of data
   );
 });
 
-test('keys are overwritten after a crash, and every second run has no hot keys while an unlink is left', (t) => {
+test('keys are overwritten after a crash, and the third run has no hot keys while an unlink is left', (t) => {
   const listPuts = (attempt, name) => {
     const cluster = readCluster({ db: 'hosts: 1' });
     const crashPoints = [{ ...toCall(name), passes: 1, tried: [], crashCount: 0 }];
@@ -161,7 +171,7 @@ test('keys are overwritten after a crash, and every second run has no hot keys w
     return listActs(playMock(cluster.build(1, { kinds: ['kill'], actions: [], plan })), 'put');
   };
   const isHot = (puts) => 2 * new Set(puts.map(({ operation }) => operation.key)).size < puts.length;
-  t.deepEqual([listPuts(1, 'unlink a'), listPuts(2, 'unlink a'), listPuts(1, 'create a')].map(isHot), [
+  t.deepEqual([listPuts(2, 'unlink a'), listPuts(1, 'unlink a'), listPuts(2, 'create a')].map(isHot), [
     false,
     true,
     true,

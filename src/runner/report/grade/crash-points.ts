@@ -16,7 +16,7 @@ export interface CrashPointReport {
   /** Those of the tried points at which only some of the hosts that pass them had stopped. */
   readonly partial: readonly string[];
   readonly untried: readonly string[];
-  /** Those of the untried points that follow a rename, unlink or truncation, and have had no crash at all. */
+  /** Those of the untried points whose rename, unlink or truncation has not been tested at any other point either. */
   readonly urgent: readonly string[];
 }
 

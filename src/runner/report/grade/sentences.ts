@@ -45,8 +45,8 @@ function describeOutcome(table: StoreTable, isBrief: boolean): string {
 
 function describeUrgent({ rows }: StoreTable): string {
   const [first, ...others] = new Set(rows.flatMap((row) => (row.promised && row.crashPoints?.urgent) || []));
-  const rest = others.length > 0 ? ` or at ${formatCount(others.length, 'similar point')}` : '';
-  return first ? `; however, a promised row tried no crash at \`${first}\`${rest}` : '';
+  const rest = others.length > 0 ? ` and ${formatCount(others.length, 'other')}` : '';
+  return first ? `; however, a promised row did not finish testing the crash point \`${first}\`${rest}` : '';
 }
 
 /** A pass must not hide the failures beside it. */

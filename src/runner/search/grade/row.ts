@@ -5,8 +5,8 @@ import { BUSY, NEW_LEADERS } from '../../../sim/nemesis/catalogue.ts';
 import {
   isBudgetSpent,
   isTried,
-  listUrgentPoints,
   mergeCrashPoints,
+  needsOtherLoad,
 } from '../../../sim/nemesis/tried-points.ts';
 import { RECOVERY_CHECKERS, UNCHECKED } from '../../../sim/scenario/expectation.ts';
 import type { CrashPoint } from '../../../sim/scenario/rounds/scripts.ts';
@@ -108,7 +108,9 @@ export class Row {
     const runs = this.runs.filter((run) => run.crashPoints);
     const hasProgress = runs.length === 1 || countTries(runs) > countTries(runs.slice(0, -1));
     const isUrgent =
-      runs.length < MAX_CRASH_RUNS && listUrgentPoints(crashPoints).some((one) => !one.isOfRecovery);
+      runs.length < MAX_CRASH_RUNS &&
+      this.#scenario.roundLimits?.hasDefaultPace &&
+      needsOtherLoad(crashPoints);
     const isDue = isUrgent || (hasProgress && !crashPoints.every(isTried));
     const hasLoss = this.listKnown().some((failure) => failure.column !== 'reads' && !failure.isAccepted);
     return isDue && !hasLoss ? crashPoints : undefined;
@@ -123,7 +125,7 @@ export class Row {
     );
   }
 
-  /** Saved faults that have passed had plain restarts too. */
+  /** Saved faults that have passed had restarts without crash points too. */
   get needsShortRun(): boolean {
     const isUseful = !this.#calm?.hasFailed && (this.repeats.length === 0 || this.hasFailed);
     return this.shortRun === 'due' && this.situation.shortRun !== undefined && isUseful;

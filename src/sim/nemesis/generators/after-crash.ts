@@ -37,7 +37,7 @@ export function* cutPowerAfterRecovery(stage: CrashStage): Ticks {
   const { length } = nemesis.outages;
   yield* context.wait(lastTick, () => hosts.every((host) => nemesis.isUp(host)));
   if (context.tick >= lastTick || stopped.size > 0 || nemesis.outages.length > length) return;
-  if (crashPoints.hasUnsyncedData)
+  if (hosts.some((host) => crashPoints.hasUnsyncedData(host)))
     nemesis.inject({ kind: 'crash', loses: 'contents' }, hosts, context.tick + 1);
 }
 

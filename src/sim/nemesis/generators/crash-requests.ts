@@ -6,7 +6,7 @@ import type { Key } from '../../../base/model/ids.ts';
 import type { Round } from '../../scenario/rounds/scripts.ts';
 import type { Ticks } from '../context.ts';
 import type { CrashStage, Stage } from '../generator.ts';
-import { listUrgentPoints } from '../tried-points.ts';
+import { needsOtherLoad } from '../tried-points.ts';
 import { awaitWrite } from './outages.ts';
 
 const BATCH_SIZE = 4;
@@ -14,13 +14,13 @@ const OLD_READS = 16;
 
 /**
  * Three writes of four go to hot keys, since many stores compact only when most of their records are dead. Others need
- * many keys, so every second run writes only new ones while a rename, unlink or truncation is left.
+ * many keys, so the third and fifth runs have no hot keys if a rename, unlink or truncation is left.
  *
  * Each crash retires the keys so far, so that no later write hides a loss. Only a few are changed on both sides of it.
  */
 export function* keepWriting({ context, client, nemesis, stopped }: CrashStage): Ticks {
   const { attempt = 0, crashPoints = [] } = context.limits.scripts?.row ?? {};
-  const hasHotKeys = attempt % 2 === 0 || listUrgentPoints(crashPoints).length === 0;
+  const hasHotKeys = attempt < 2 || attempt % 2 === 1 || !needsOtherLoad(crashPoints);
   let [hotKeys, oldKeys, lastingKeys]: [readonly Key[], Key[], Key[]] = [[], [], []];
   let [isServed, outageCount] = [true, 0];
   for (let turn = 0; ; turn += 1) {

@@ -30,3 +30,21 @@ function findCauses(laterOffset: number): readonly string[] {
 test('the loss after a failed sync needs an eviction only if its page was synced later', (t) => {
   t.deepEqual([findCauses(10), findCauses(4096)], [['evicted'], ['failed-sync']]);
 });
+
+test("a killed process's write survives with the newest one only if they share a block", (t) => {
+  const isKept = (laterOffset, state) => {
+    const [ignore, disk, losses] = [() => [], {}, []];
+    const machine = {
+      now: 0,
+      startTimer: ignore,
+      observer: { onPowerFailure: (_, loss) => losses.push(loss) },
+    };
+    const cache = new PageCache(machine, disk, { keep: ignore });
+    cache.add({ kind: 'write', inode: 1, offset: 0, length: 10, oldSize: 8192 });
+    machine.now = disk.startTick = 5;
+    cache.add({ kind: 'write', inode: 1, offset: laterOffset, length: 10, oldSize: 8192 });
+    disk.onPowerFailure(state);
+    return losses[0].keepsInherited;
+  };
+  t.deepEqual([isKept(10, 'newest'), isKept(4096, 'newest'), isKept(10, 'metadata')], [true, false, false]);
+});
