@@ -2,7 +2,7 @@
 import type { ScenarioFile } from '../file/scenario-fields.ts';
 
 /** What a saved scenario has in `savedBy`. A test keeps it equal to the version of the package. */
-export const RELEASE = '0.9.0';
+export const RELEASE = '0.10.0';
 
 interface ChangedDefault {
   /** The first release with today's default. */
