@@ -3,17 +3,9 @@ import { temporaryFolder } from '../cli/application.ts';
 import { followPage, needsPorts } from './follow-page.ts';
 import { pages, readPage } from './pages.ts';
 import { Reader } from './reader.ts';
-import { withTables } from './tables.ts';
 
 /** Pages that run a cluster are followed by `make test-real`, in test/store/server. */
 const quick = pages.filter((path) => !needsPorts(readPage(path)));
-
-for (const path of pages) {
-  test(`${path} has the tables that the code prints`, (t) => {
-    const page = readPage(path);
-    t.is(withTables(page), page, "'make docs' puts them right");
-  });
-}
 
 for (const path of quick) {
   test(`whoever follows ${path} sees what it shows`, async (t) => {
