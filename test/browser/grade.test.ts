@@ -3,8 +3,11 @@ import { join } from 'node:path';
 import { temporaryFolder } from '../cli/application.ts';
 import { follow } from '../cli/follow.ts';
 import { formatStoreScenario, LOG_STORE } from '../runner/search/grade/stores.ts';
+import { IS_SOAK } from '../soak.ts';
 import { axe, barriers } from './barriers.ts';
 import { inBrowser, openAt } from './page.ts';
+
+const ROWS = IS_SOAK ? [] : ['--rows', 'no-fault,kill-all,crash-all'];
 
 inBrowser(
   'grade compares the stores of a folder, and a failed cell of its page opens the timeline',
@@ -24,7 +27,10 @@ inBrowser(
       }))
         writeFileSync(join(folder, name, file), content);
     }
-    const { status, stdout } = await follow(['grade', '.', '--seeds', '1', '--workers', '1'], folder);
+    const { status, stdout } = await follow(
+      ['grade', '.', '--seeds', '1', '--workers', '1', ...ROWS],
+      folder,
+    );
     t.is(status, 1, stdout);
     t.regex(stdout, /all hosts lose power +lost writes +\? +yes\n/);
     t.regex(stdout, /all hosts are killed \* +yes +– +none stale +0 % +0\.\d s /);

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import test from 'ava';
+import { IS_SOAK } from '../soak.ts';
 import { writeProject } from '../systems/services/run-project.ts';
 import { formatServer, PLAIN, REQUESTS } from '../systems/transports/line-store.ts';
 import { runApplication } from './application.ts';
@@ -17,7 +18,11 @@ for (const [command, json, page] of [
   ['run --report', 'out/orrery/1/result.json', 'out/orrery/1/report.html'],
   ['sweep --seeds 2', 'out/sweep/orrery/summary.json'],
   ['explore --runs 6', 'out/explore/orrery.json'],
-  ['grade --seeds 1', 'out/grade/orrery/grade.json', 'out/grade/orrery/index.html'],
+  [
+    `grade --seeds 1${IS_SOAK ? '' : ' --rows promised'}`,
+    'out/grade/orrery/grade.json',
+    'out/grade/orrery/index.html',
+  ],
 ])
   test(`${command} lists a guessed response once, although it passes`, (t) => {
     const folder = dirname(writeProject(t, SCENARIO, { 'store.js': STORE }));

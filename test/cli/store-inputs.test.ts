@@ -54,7 +54,7 @@ testTraced(
     runShell('git init -q && cc -w -o kv kv.c', folder);
     for (const [line, expected] of [
       ['init', 0],
-      ['grade orrery.yaml --seeds 1 --time 5s --workers 1', 1],
+      [`grade orrery.yaml --seeds 1 --workers 1${IS_SOAK ? '' : ' --rows no-fault,kill,crash-all'}`, 1],
       ['explain orrery.yaml --time 0', 1],
       ['shrink orrery.yaml --time 1s', 0],
     ] as const) {

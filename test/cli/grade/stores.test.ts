@@ -9,6 +9,7 @@ import type { GradeReport } from '../../../src/runner/report/grade/report.ts';
 import { needs } from '../../needs.ts';
 import { formatStoreScenario, LOG_STORE } from '../../runner/search/grade/stores.ts';
 import { redisFor } from '../../runner/search/sweep/redis-server.ts';
+import { IS_SOAK } from '../../soak.ts';
 import { createFiles } from '../../systems/native/files/run-command.ts';
 
 const FILES = {
@@ -16,6 +17,8 @@ const FILES = {
   'ann/store.js': LOG_STORE,
   'bob/orrery.yaml': '{',
 };
+
+const ROWS = IS_SOAK ? [] : ['--rows', 'no-fault,kill,kill-all,crash,crash-all'];
 
 function start(t: ExecutionContext, cwd: string, ...words: string[]) {
   const child = spawn(process.execPath, [APPLICATION_FILE, ...words], { cwd });
@@ -43,7 +46,8 @@ needs('redis-server').serial(
   async (t) => {
     const { url } = await redisFor(t);
     const [own, copy] = [createFiles(t, FILES), createFiles(t, FILES)];
-    const grade = (...flags: string[]) => start(t, own, 'grade', '.', '--seeds', '1', '--json', ...flags);
+    const grade = (...flags: string[]) =>
+      start(t, own, 'grade', '.', '--seeds', '1', '--json', ...ROWS, ...flags);
     const collect = async ({ ended }: ReturnType<typeof start>) => {
       const { status, stdout } = await ended;
       const { stores }: GradeReport = JSON.parse(stdout);
