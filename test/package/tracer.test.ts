@@ -82,7 +82,8 @@ needs(TRACER).serial('ORRERY_TRACER names the tracer, and a wrong path is an err
 });
 
 needs(TRACER, 'cc').serial('a missing tracer is built at first use, and kept', (t) => {
-  const { status, stderr } = runScenario();
+  // The build has already compiled these sources with optimization, which takes most of the time.
+  const { status, stderr } = runScenario({ TRACER_CFLAGS: '-O0' });
   t.is(status, 0, stderr);
   t.regex(stderr, /^Building the tracer/);
   t.like(runScenario(), { status: 0, stderr: '' });
