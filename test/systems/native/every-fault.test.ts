@@ -3,6 +3,7 @@
 import { join } from 'node:path';
 import test from 'ava';
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
+import { getOrAdd } from '../../../src/check/collections.ts';
 import { prepareTestcase } from '../../../src/runner/open/load.ts';
 import { simulate } from '../../../src/runner/run/simulate.ts';
 import { ENTRY_TYPES } from '../../../src/sim/scenario/faults/entry-types.ts';
@@ -190,13 +191,16 @@ for (const [kind, { names, fields }] of Object.entries(HOSTS)) {
       const program = {};
       const undisturbed = await observe(fields, [], program);
       t.is(await observe(fields, [], program), undisturbed);
+      // Several faults are compared with the same run.
+      const references = new Map([['[]', Promise.resolve(undisturbed)]]);
+      const observeReference = (faults: readonly object[]) =>
+        getOrAdd(references, JSON.stringify(faults), () => observe(fields, faults, program));
       const refused: string[] = [];
       const withoutEffect: string[] = [];
-      for (const [name, [faults, without]] of Object.entries(listFaults(names))) {
+      for (const [name, [faults, without = []]] of Object.entries(listFaults(names))) {
         try {
           const observed = await observe(fields, faults, program);
-          if (observed === (without === undefined ? undisturbed : await observe(fields, without, program)))
-            withoutEffect.push(`${kind}: ${name}`);
+          if (observed === (await observeReference(without))) withoutEffect.push(`${kind}: ${name}`);
         } catch (error) {
           if (!(error instanceof ScenarioError)) throw error;
           refused.push(name);
