@@ -169,12 +169,13 @@ http.createServer(async (_, response) => {
   t.true((await runTest({ KEY: 'yes' })).runs > 20);
 });
 
-const NEEDS_SERVER = /use: postgres|command:/;
+/** `make soak` explores all correct examples. */
+const SAMPLES = /^a-(file-synced|reconnect|repeated-invalidation|retry-with-a-key)/;
 
 for (const name of readdirSync(join(testcases, 'services')).filter((file) => file.endsWith('.yaml'))) {
   const path = join(testcases, 'services', name);
   const text = readFileSync(path, 'utf8');
-  if (!text.includes('always: holds') || (!IS_SOAK && NEEDS_SERVER.test(text))) continue;
+  if (!text.includes('always: holds') || (!IS_SOAK && !SAMPLES.test(name))) continue;
   test.serial(`${name} has no failure under explore`, (t) => {
     const budget = IS_SOAK ? ['--time', '24h'] : ['--runs', '8', '--workers', '1'];
     const { status, stdout } = runApplication(

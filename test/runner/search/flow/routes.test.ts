@@ -36,7 +36,7 @@ const SCENARIO = { 'orrery.yaml': 'services:\n  app: { command: node server.js, 
 const express = (routes: string) => `const express = require('express'), fs = require('fs');
 express().use(express.text({ type: '*/*' }))${routes}.listen(process.env.PORT);`;
 
-for (const framework of ['express', 'express4', 'fastify', 'koa', 'hono'])
+for (const framework of ['express', 'fastify', 'koa', 'hono', ...(IS_SOAK ? ['express4'] : [])])
   serial(`the routes and bodies of ${framework} are found without a description`, (t) => {
     t.regex(openFixture(t, `node shop.mjs ${framework}`).run('flow'), /reaches 2 of 2/);
   });
@@ -122,8 +122,8 @@ serial('a key names the declared route, also when saved, and the key with the sl
 
 for (const [use, need] of [
   ['postgres', anyProgram('postgres')],
-  ['mysql', anyProgram('mariadbd', 'mysqld')],
   ['mongodb', anyProgram('mongod')],
+  ...(IS_SOAK ? ([['mysql', anyProgram('mariadbd', 'mysqld')]] as const) : []),
 ] as const)
   needs(TRACER, need).serial(
     `with ${use}, a flow gets a role, and no request that is futile or wipes the accounts`,
@@ -139,15 +139,13 @@ for (const [use, need] of [
 
 const withSqlite = needs(TRACER, anyProgram('sqlite3'), succeeds('/usr/bin/python3 -c "import flask"'));
 
-for (const mode of ['delete', 'wal'])
+for (const mode of IS_SOAK ? ['delete', 'wal'] : ['wal'])
   withSqlite.serial(`with SQLite in the mode ${mode}, a flow gets a role, and no futile request`, (t) => {
     const { folder, run, read } = openFixture(t, `/usr/bin/python3 keepers.py ${mode}`);
     const output = run('flow');
     t.regex(output, /reaches 3 of 4.*set-up .*ADMIN/s);
     t.regex(output, /removal: 200 but its writes change nothing/);
     t.regex(run('race', '--quick', '--workers', '1'), / passed: .*reaches 3 of 4/m);
-    // Writing the files again does not depend on the mode.
-    if (mode === 'wal' && !IS_SOAK) return;
     const files = ['orrery.yaml', 'flow.mjs'];
     const texts = files.map(read);
     rmSync(join(folder, 'flow.mjs'));

@@ -12,12 +12,10 @@ interface Sample {
 }
 
 /**
- * One for each language, each store and each ability of the player. `make soak` searches all applications in full,
- * and `test/check/races` judges the recordings of those searches.
+ * One for each language and each store except MySQL, which `spellings` searches, and others for the abilities of the
+ * player. `make soak` searches all applications in full, and `test/check/races` judges the recordings of those searches.
  */
 const SAMPLES: Readonly<Record<string, Sample>> = {
-  'prices.cjs': { depth: 'quick' },
-  'likes.cjs': {},
   'profile.cjs': { depth: 'quick' },
   'members.py': { depth: 'quick' },
   'locks.py': { depth: 'quick' },
@@ -25,7 +23,7 @@ const SAMPLES: Readonly<Record<string, Sample>> = {
   'promises.cjs': { without: /token|page|imports|sites|avatar/ },
   'hand-offs.cjs': { depth: 'quick' },
   'visits.rb': {},
-  'outcomes.cjs': { depth: 'quick', without: /login/ },
+  'outcomes.cjs': { depth: 'quick', without: /login|renew|tickets|builds/ },
 };
 const LIBRARY_CHECKS: Record<string, string> = {
   'members.py': '/usr/bin/python3 -c "import psycopg2"',

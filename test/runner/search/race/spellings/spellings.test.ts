@@ -29,10 +29,10 @@ const table = (['postgres', 'mysql', 'mongodb', 'redis'] as const).flatMap((serv
 const random = seedrandom('spellings');
 const shuffled = table.map((row) => ({ row, rank: random() })).sort((a, b) => a.rank - b.rank);
 
-/** Each bug is tried in one of these spellings. */
+/** Each of these spellings tries another bug. */
 const sample = shuffled
   .slice(0, SAMPLE_SIZE)
-  .map(({ row }, index) => ({ ...row, bugs: row.bugs.filter((_, nth) => nth % SAMPLE_SIZE === index) }));
+  .map(({ row }, index) => ({ ...row, bugs: row.bugs.slice(index, index + 1) }));
 
 for (const { server, spelling, bugs } of IS_SOAK ? table : sample)
   needs(TRACER, 'curl', SERVERS[server]).serial(
