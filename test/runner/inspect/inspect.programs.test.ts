@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import test, { type ExecutionContext } from 'ava';
 import { runApplication } from '../../cli/application.ts';
 import { needs, TRACER } from '../../needs.ts';
+import { IS_SOAK } from '../../soak.ts';
 import { writeProject } from '../../systems/services/run-project.ts';
 import { CLUSTER_FILES, formatCluster } from '../../systems/services/small-cluster.ts';
 import { FORGETFUL_STORES } from './forgetful-stores.ts';
@@ -47,7 +48,8 @@ function matchStack(title: string, source: Source, name: string): RegExp {
 
 for (const [source, program, tools, build] of [
   ['store.c', 'command: ./store', ['gdb', 'cc'], CC],
-  ['store.rs', 'command: ./store', ['gdb', 'rustc'], 'rustc -g store.rs'],
+  // In the normal suite, test/systems/services/busy reads a stack of Rust.
+  ...(IS_SOAK ? ([['store.rs', 'command: ./store', ['gdb', 'rustc'], 'rustc -g store.rs']] as const) : []),
   ['store.go', 'command: ./store', ['gdb', 'go'], GO],
   ['store.py', 'command: /usr/bin/python3 store.py', ['python3']],
   ['store.js', 'command: node store.js', []],

@@ -11,13 +11,14 @@ import { listSituations } from '../../../../src/runner/search/grade/situations.t
 import { shrink } from '../../../../src/runner/shrink/shrink.ts';
 import { runApplication } from '../../../cli/application.ts';
 import { needs, TRACER } from '../../../needs.ts';
+import { IS_SOAK } from '../../../soak.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
 import { writeProject } from '../run-project.ts';
 import { EARLY_REPLIES } from './early-replies.ts';
 
 const GO = 'CGO_ENABLED=0 go build -o store store.go';
 const CC = 'cc -g -w -pthread -o store store.c';
-const SEEDS = process.env['SOAK'] ? [1, 101, 201] : [1];
+const SEEDS = IS_SOAK ? [1, 101, 201] : [1];
 
 function writeEarlyReply(t, command: string, build: string): string {
   const text = `services: { db: { command: ${command}, port: 80 } }
@@ -33,9 +34,14 @@ expect: { register: linearizable, acknowledged-writes: unchecked }`;
 }
 
 for (const [source, command, tools, build] of [
-  ['store.c', './store', ['gdb', 'cc'], CC],
+  // In the normal suite, the tests below stall these two, and test/runner/inspect reads their stacks.
+  ...(IS_SOAK
+    ? ([
+        ['store.c', './store', ['gdb', 'cc'], CC],
+        ['store.go', './store', ['gdb', 'go'], GO],
+      ] as const)
+    : []),
   ['store.rs', './store', ['gdb', 'rustc'], 'rustc -g store.rs'],
-  ['store.go', './store', ['gdb', 'go'], GO],
   ['store.py', '/usr/bin/python3 store.py', ['python3'], 'true'],
   ['Store.java', 'java Store', ['javac'], 'javac Store.java'],
 ] as const)
