@@ -1,10 +1,12 @@
 /** Compares the facts of experiments with formulas and models, none of which shares code with the simulator. */
+
 import { join } from 'node:path';
 import test from 'ava';
 import seedrandom from 'seedrandom';
 import { loadTestcase } from '../../../src/runner/open/load.ts';
 import { runSeed } from '../../../src/runner/search/sweep/run-seed.ts';
 import { testcases } from '../../cli/application.ts';
+import { IS_SOAK } from '../../soak.ts';
 import { REFERENCE } from '../own/edited-node.ts';
 
 const mean = (values: number[]) => values.reduce((sum, value) => sum + value, 0) / values.length;
@@ -44,7 +46,7 @@ function modelJoin(size: number, fanout: number, seed: number): number {
 
 test('a join spreads as in a model of push gossip, to within 2 ticks, and the bytes follow the members, to within 15 %', (t) => {
   for (const gossipFanout of [1, 3])
-    for (const nodes of [10, 40, 80]) {
+    for (const nodes of IS_SOAK ? [10, 40, 80] : [10, 40]) {
       const fact = measure('experiments/join.yaml', { nodes, gossipFanout }, 5);
       const ticks = mean(Array.from({ length: 20 }, (_, seed) => modelJoin(nodes, gossipFanout, seed)));
       t.true(
@@ -59,7 +61,7 @@ test('a join spreads as in a model of push gossip, to within 2 ticks, and the by
 });
 
 test('a quorum succeeds as often as two round trips survive, to within 5 points', (t) => {
-  for (const loss of [0.1, 0.3, 0.5])
+  for (const loss of IS_SOAK ? [0.1, 0.3, 0.5] : [0.5])
     for (const [resendIntervalTicks, tries] of [
       [0, 1],
       [3, 10],

@@ -22,7 +22,12 @@ const listSeeds = (count: number) => Array.from({ length: IS_SOAK ? count : 1 },
 
 for (const [title, names, flags, count] of [
   ['the reference node', [...CLASSIC, ...HARDER], { protocol: REFERENCE }, 200],
-  ['with loss, the reference node', CLASSIC, { protocol: REFERENCE, loss: '0.1' }, 100],
+  [
+    'with loss, the reference node',
+    IS_SOAK ? CLASSIC : ['read.conf', 'multifailure.conf'],
+    { protocol: REFERENCE, loss: '0.1' },
+    100,
+  ],
   ['the built-in node', HARDER, {}, 200],
 ] as const)
   for (const name of names)
@@ -88,9 +93,10 @@ const COMMON_BUGS: readonly (readonly [string, string, string, ...Edit[]])[] = [
     ['this.members = members;', 'this.members = members.filter((id) => id <= 4);'],
   ],
 ];
-for (const [bug, name, kind, ...edits] of COMMON_BUGS)
+const HASHES = [[], OTHER_HASH];
+for (const [index, [bug, name, kind, ...edits]] of COMMON_BUGS.entries())
   test(`${bug} fails only for that reason, with either hash`, (t) => {
-    for (const hash of [[], OTHER_HASH]) {
+    for (const hash of HASHES.filter((_, nth) => IS_SOAK || nth === index % HASHES.length)) {
       const run = open(name, { protocol: writeNode(t, [...edits, ...hash]) });
       for (const seed of listSeeds(20)) {
         const { verdict, kinds } = run(seed);
@@ -251,7 +257,7 @@ test('a ring moves as many copies in an own node as in the built-in one, and has
 
 test('the classic testcases accept another hash, and a delete that erases its entry', (t) => {
   const protocol = writeNode(t, [...OTHER_HASH, ERASES]);
-  for (const name of STORE)
+  for (const name of IS_SOAK ? STORE : ['delete.conf', 'read.conf'])
     t.like(open(name, { protocol })(), { verdict: 'holds', facts: { figures: { lostKeys: 0 } } }, name);
 });
 

@@ -72,7 +72,7 @@ const RESTARTS = [
   ['rolling restarts in memory', IS_SOAK ? 30 : 2, () => MEMORY],
   [
     'rolling restarts in memory under fixed IDs',
-    IS_SOAK ? 6 : 2,
+    IS_SOAK ? 6 : 1,
     (index: number) => [...MEMORY, '--node', `${index + 1}`],
   ],
   ['replaced disks', IS_SOAK ? 6 : 1, () => []],

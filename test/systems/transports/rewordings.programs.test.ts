@@ -15,7 +15,7 @@ async function settle(t, { scenario, files, meanings, title }, wanted: string) {
   t.is(last.judged.met, wanted, [title, ...lines, last.unmet].join('\n'));
 }
 
-for (let seed = 1; seed <= (IS_SOAK ? 200 : 8); seed += 1)
+for (let seed = 1; seed <= (IS_SOAK ? 200 : 4); seed += 1)
   testTraced(
     `in wording ${seed}, a correct store passes and a broken one fails, at the latest with the printed lines`,
     async (t) => {

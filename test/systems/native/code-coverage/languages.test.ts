@@ -9,7 +9,7 @@ import { repositoryRoot } from '../../../tidy/repository.ts';
 import { createFiles } from '../files/run-command.ts';
 import { readFunctions, sweep, X86 } from './measure.ts';
 
-const SEEDS = IS_SOAK ? 20 : 3;
+const SEEDS = IS_SOAK ? 20 : 2;
 /** To try other versions, list their paths in this variable. */
 const PYTHONS = process.env['PYTHONS']?.split(' ') ?? ['/usr/bin/python3'];
 const BOTH = ['after_restart', 'before_kill'];

@@ -50,7 +50,7 @@ needs(TRACER, X86, 'gcov', 'genhtml').test(
 needs(TRACER, X86, 'cc').test(
   'a cluster has the same digests with coverage, through snapshots and restarts',
   (t) => {
-    const folder = createRaft(t, ['-g'], 'swarm: { rounds: 2, faults: [kill, crash] }');
+    const folder = createRaft(t, ['-g'], `swarm: { rounds: ${IS_SOAK ? 2 : 1}, faults: [kill, crash] }`);
     const seeds = IS_SOAK ? 20 : 2;
     const { digest } = sweep(t, folder, seeds, '--coverage');
     t.true(readFunctions(folder).ran.includes('handle_write'));
