@@ -96,6 +96,6 @@ dist/.page-types: dist/.sources $(page)
 # What the npm package holds besides: types, one file for each entry, and the licences of what the bundles hold.
 dist/.package: $(own-tracer) Application dist/.site dist/.sources $(cross-tracers)
 	@$(call require-tracers,$(own-tracer) $(cross-tracers))
-	@$(bin)/dts-bundle-generator --silent --no-check --config src/api/pack/types.json
+	@node src/api/pack/bundle-types.mjs
 	@node dist/src/api/pack/notices.js dist/inputs dist/third-party.txt
 	@touch $@

@@ -35,6 +35,13 @@ for (const { filePath, outFile } of entries)
     );
   });
 
+test('the declarations of all entries compile', async (t) => {
+  const program = entries.map(
+    ({ outFile }) => `import '${join(PACK_FOLDER, outFile).replace('.d.cts', '.cjs')}';`,
+  );
+  t.is(await typeErrorsIn(t, { 'entries.ts': program.join('\n') }), '');
+});
+
 test('the type of a scenario accepts the environment variables of a program, as a file does', async (t) => {
   const program = `
     import type { Scenario } from 'orrery-sim';
