@@ -8,7 +8,7 @@ check-node := sh src/api/pack/check-node.sh
 vite = $(check-node) && $(bin)/vite build --config src/web/$(1) --logLevel warn
 # What the build writes into src; .gitignore lists the same.
 generated := src/api/scenario-fields.ts src/scenario
-src := $(shell find src -mindepth 1 $(patsubst %,-path % -prune -o,src/web $(generated)) -print)
+src := $(shell find src -mindepth 1 $(patsubst %,-path % -prune -o,src/web $(generated)) -not -name '*.md' -print)
 page := $(shell find src/web -not -name '*.md' -not -path '*/pictures*'; find testcases -name '*.conf' -o -name '*.yaml')
 # The sources that a step has listed in a file when it last ran, or else all.
 inputs = $(or $(wildcard $(shell grep -sv ^node_modules $(1))),$(src))

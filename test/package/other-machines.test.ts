@@ -109,6 +109,17 @@ test('only the goals that need them install all packages and build the tracer', 
   t.is(listSteps('site'), 'install.sh all', 'a complete installation stays complete');
 });
 
+test('a changed README rebuilds nothing, since an installation from Git rewrites one between two builds', (t) => {
+  const { run } = copyCheckout(t);
+  run('mkdir dist && touch dist/.site');
+  const askAfterEdit = (path: string) =>
+    run(
+      `touch -t 210001010000 ${path}; make --question -o node_modules/.package-lock.json -o src/api/scenario-fields.ts dist/.site`,
+    ).status;
+  t.is(askAfterEdit('src/systems/native/tracer/README.md'), 0);
+  t.is(askAfterEdit('src/api/index.ts'), 1);
+});
+
 test('the player builds with a node that has type errors', (t) => {
   const { cwd, run } = copyCheckout(t);
   symlinkSync(join(repositoryRoot, 'node_modules'), join(cwd, 'node_modules'));
