@@ -20,6 +20,8 @@ import { sanitize } from '../../../sim/trace/format/name.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import { TracerError } from '../../../systems/sandbox/tracer-error.ts';
 import { type Observation, watchRun } from '../../explain/observe-run.ts';
+import { type Crash, examineCrash, type FileCall, isLost } from '../../explain/trail/file-calls.ts';
+import { listPeriods } from '../../explain/trail/periods.ts';
 import { createWording } from '../../run/create-wording.ts';
 import type { JudgedRow } from '../../run/judge.ts';
 import { playRun, type RunRecord } from '../../run/judge-run.ts';
@@ -102,7 +104,7 @@ export class Reruns {
       [this.run, this.needsCrash, this.#isCut] = [run, fault !== undefined, run !== this.run];
   }
 
-  /** Returns all cures at the latest power failure that has any. */
+  /** Returns the cures at the latest power failure that has any. One that only finishes the last writes yields to others. */
   findCures(): readonly Cure[] {
     const failures = this.run.disks
       .filter((event) => event.kind === 'power-failure')
@@ -112,7 +114,8 @@ export class Reruns {
       .slice(-MAX_POWER_FAILURES)
       .reverse()) {
       const cures = this.#findCuresAt(tick, joinHosts(files));
-      if (cures.length > 0) return cures;
+      const fixable = cures.filter((cure) => !isUnfinished(this.run, cure));
+      if (cures.length > 0) return fixable.length > 0 ? fixable : cures;
     }
     return [];
   }
@@ -189,6 +192,22 @@ export class Reruns {
     if (!this.isOutOfBudget) catchError(TracerError, () => runUntilFailure(() => (run = play())));
     return run;
   }
+}
+
+export function findCrash(run: Observation, { tick, files: [file] }: Cure): Crash | undefined {
+  const period = listPeriods(run).find(
+    ({ condition, from, hosts }) => condition === 'crashed' && from.tick === tick && hosts[0] === file?.host,
+  );
+  return period && file && examineCrash(run, file.host, period, [file.path]);
+}
+
+/** Whether the host has stopped amid its writes to the file, and has lost no older one. A sync could not have come sooner. */
+function isUnfinished(run: Observation, cure: Cure): boolean {
+  const { calls = [], paths = [], period } = findCrash(run, cure) ?? {};
+  const first = calls.findIndex((call) => isLost(call) && paths.includes(call.event.path));
+  const isOfLastWrites = ({ event }: FileCall): boolean =>
+    event.kind === 'write' && paths.includes(event.path) && event.tick === calls.at(-1)?.event.tick;
+  return period?.halt?.call === 'write' && first >= 0 && calls.slice(first).every(isOfLastWrites);
 }
 
 function getRank(loss: Loss): number {

@@ -7,14 +7,14 @@ import type { Observation } from '../../explain/observe-run.ts';
 import { endsSetUp } from '../../explain/steps/describe-fault.ts';
 import type { Stop } from '../../explain/steps/line.ts';
 import { chooseCrashes } from '../../explain/trail/choose-crashes.ts';
-import { type Crash, examineCrash, isLost } from '../../explain/trail/file-calls.ts';
+import { type Crash, isLost } from '../../explain/trail/file-calls.ts';
 import { findCall } from '../../explain/trail/follow-files.ts';
 import { formatPeriod, isStop, joinPeriods, listPeriods, type Period } from '../../explain/trail/periods.ts';
 import { tellFault } from '../../explain/trail/tell-fault.ts';
 import { createWording } from '../../run/create-wording.ts';
 import { groupActs, sortActs } from '../act-groups.ts';
 import { listFaults } from '../crash-points.ts';
-import { type Cure, Reruns } from './find-cures.ts';
+import { findCrash, Reruns } from './find-cures.ts';
 
 export interface Proof {
   readonly lines: readonly string[];
@@ -111,13 +111,6 @@ function findFault(
         condition !== 'leading' &&
         !['request', 'burst', 'heal', 'crash-at'].includes(act.kind),
   );
-}
-
-function findCrash(run: Observation, { tick, files: [file] }: Cure): Crash | undefined {
-  const period = listPeriods(run).find(
-    ({ condition, from, hosts }) => condition === 'crashed' && from.tick === tick && hosts[0] === file?.host,
-  );
-  return period && file && examineCrash(run, file.host, period, [file.path]);
 }
 
 /** Lets the hosts go down just before the heal instead. */

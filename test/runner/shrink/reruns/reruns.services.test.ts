@@ -53,6 +53,17 @@ test('no file is blamed for a store that ignores its log', async (t) => {
   t.notRegex(text, /passes/);
 });
 
+test('a journal is blamed, and not the file whose writes the crash has interrupted', async (t) => {
+  const store = `${withWrite("fs.writeSync(undo, '+'); for (const at of [0, 8192]) fs.writeSync(db, key.padEnd(20), at); fs.fsyncSync(db)")}
+const undo = fs.openSync('undo', 'a'), db = fs.openSync('db', fs.existsSync('db') ? 'r+' : 'w+');
+const pages = fs.readFileSync('db', 'latin1');
+if (pages.slice(0, 20) !== pages.slice(8192) && fs.fstatSync(undo).size === 0) process.exit(1);
+fs.fsyncSync(undo);`;
+  const fault = '{ at: 500, crash: all, point: write middle of db after write head of db, unsynced: newest }';
+  const { lines } = await prove(t, store, fault, { checker: 'recovery' });
+  t.regex(lines.filter((line) => line.includes('passes')).join('\n'), /^.*: \d+ bytes of undo$/);
+});
+
 test('a lost rename is proved as a rename', async (t) => {
   const store = withWrite('').replace(
     /fs.writeSync.*\n.*/,
