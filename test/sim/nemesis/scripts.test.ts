@@ -133,13 +133,21 @@ test('a state counts as tried only if the disk reports it', (t) => {
   t.false(listTried({ keepsInherited: true }).includes('delayed'));
 });
 
+/** Returns what comes after each kill: another kill, or the state of a power failure. */
+function listAfterKills(run) {
+  const crashes = listActs(run, 'crash-at');
+  return crashes
+    .filter((_, index) => crashes[index - 1]?.effect === 'kill')
+    .map(({ effect, unsynced }) => unsynced ?? effect);
+}
+
+test('two kills come before the power failure that keeps only the newest write', (t) => {
+  t.deepEqual(listAfterKills(playDisk({})), ['kill', 'newest']);
+});
+
 test('if the next write has kept that of a killed process, a second power failure keeps neither', (t) => {
   const run = playDisk({ sharesBlocks: true });
-  const crashes = listActs(run, 'crash-at');
-  const states = crashes
-    .filter((_, index) => crashes[index - 1]?.effect === 'kill')
-    .map(({ unsynced }) => unsynced);
-  t.deepEqual(states, ['newest', 'metadata']);
+  t.deepEqual(listAfterKills(run), ['kill', 'newest', 'metadata']);
   t.true(run.hits.crashPoints.find(({ name }) => name === APPEND).tried.includes('delayed'));
 });
 

@@ -250,22 +250,23 @@ class CrashPointSearch {
 
   /**
    * Ends a delayed crash, and returns whether the write is lost or had been synced. The power fails just before the file is
-   * synced after all, or at any point once the hosts serve. The next write survives, unless that would keep this one too.
+   * synced after all, or at any point once the hosts serve. The newest write survives, unless that would keep this one too.
+   * A second kill first leaves one more commit unsynced, so that the newest write overtakes a whole one.
    */
   *#cutPowerBeforeSync(write: CrashPoint): Ticks<boolean> {
     const { context, crashPoints } = this.#stage;
     const keepsNext = write.call === 'write' && write.part !== 'end' && !this.#survivors.has(write);
-    let crash: Crash | undefined;
+    const forms: CrashForm[] = keepsNext ? ['delayed', 'newest'] : ['metadata'];
     crashPoints.delayed = write;
     this.asides.push(readOnceUp(this.#stage, context.listDoubtfulKeys()));
-    while (!crash && context.tick < this.#lastTick) {
+    while (forms[0] && context.tick < this.#lastTick) {
       const others = crashPoints.isRecovering ? [] : crashPoints.points.keys();
-      crash = yield* this.#crashAt([`sync ${write.file}`, ...others], keepsNext ? 'newest' : 'metadata');
+      if (yield* this.#crashAt([`sync ${write.file}`, ...others], forms[0])) forms.shift();
     }
     crashPoints.delayed = undefined;
     const isKept = [...crashPoints.losses.values()].some(({ keepsInherited }) => keepsInherited);
     if (isKept) this.#survivors.add(write);
-    return crash !== undefined && !isKept;
+    return forms.length === 0 && !isKept;
   }
 
   #listCandidates(): readonly Candidate[] {
