@@ -118,7 +118,7 @@ export async function printStoreGrades(
       const { text, tone } = summarizeRow(table, row);
       const state = tone === 'warning' ? 'not decided yet' : text;
       if (!err.isTerminal)
-        announceChange(row.name, state, `${row.title}: ${state} (${formatCount(row.runs, 'run')})`);
+        announceChange(row.name, state, `${row.title}: ${state} (${formatCount(row.runs, 'run')} so far)`);
     },
     onPromisedDone: () =>
       announce(

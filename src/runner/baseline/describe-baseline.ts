@@ -58,7 +58,7 @@ function formatKind(kind: string): string {
 export function describeStorage(spread: Spread | undefined, writesFiles: boolean): string {
   const hosts = spread?.hosts ? `a value was seen on ${formatCount(spread.hosts, 'host')}` : undefined;
   if (spread?.files)
-    return `${hosts}, in the files of ${spread.files}, and synced on ${spread.syncs || 'none'}`;
+    return `${hosts}; ${spread.files} wrote it to a file, and ${spread.syncs || 'none'} synced it`;
   const files = writesFiles
     ? `the store writes files${hosts ? ', but the value was not seen in them' : ''}`
     : 'the store writes no file';

@@ -63,7 +63,7 @@ needs('redis-server').serial(
     t.like(local, { status: 1, stores: [{ verdict: 'failed' }, { verdict: 'undecided' }] });
     t.like(local.stores[0]?.codeCoverage, { files: [{ file: 'ann/store.js' }], notMeasured: [] });
     const remote = grade('--queue', url);
-    await remote.waitFor(/ann, store 1 of 2: \d+ rows planned.*no fault: .* \(1 run\)/s);
+    await remote.waitFor(/ann, store 1 of 2: \d+ rows planned.*no fault: .* \(1 run so far\)/s);
     lost.child.kill('SIGKILL');
     await remote.waitFor(/is silent/);
     t.deepEqual(await collect(remote), local);
