@@ -57,8 +57,10 @@ ${rest}`;
   };
 }
 
-/** Returns what was played, and the acknowledgements. Only the faults of scripts take effect. */
-/** `disk` can have the `loss` that a power failure reports, `startPoints`, and `sharesBlocks` if all writes go to one block. */
+/**
+ * Returns what was played, and the acknowledgements. Only the faults of scripts take effect. `disk` can have the `loss` that
+ * a power failure reports, `startPoints`, `compactionWrites`, and `sharesBlocks` if all writes go to one block.
+ */
 export function playMock(scenario, disk = {}) {
   return findScripts(scenario)
     ? Object.assign(new MockCluster(scenario), disk).play()
@@ -71,6 +73,7 @@ class MockCluster {
   leader = 1;
   leaderTick = 0;
   writeCount = 0;
+  compactionWrites = 30;
   acknowledged = [];
   timers = new Map();
   /** The `crash-at` that waits, and the hosts that have stopped for it. */
@@ -219,7 +222,7 @@ class MockCluster {
         bytes: { length: 50 },
       });
       this.pass(host, APPEND);
-      if (this.writeCount % 30 === 0) this.pass(host, COMPACTION);
+      if (this.writeCount % this.compactionWrites === 0) this.pass(host, COMPACTION);
     }
   }
 }

@@ -194,6 +194,17 @@ test('keys are overwritten after a crash, and the third run has no hot keys whil
   t.true(listActs(run, 'put').some(isWrittenAround));
 });
 
+test('if no point is reached soon after a kill, the host restarts once an old key has been changed', (t) => {
+  const run = playMock(readCluster({ db: 'hosts: 1' }).buildRow('kill-all'), { compactionWrites: 100 });
+  const restarts = listActs(run, 'kill').filter(({ at }) => at > listActs(run, 'crash-at')[0].at);
+  const crash = run.outages.findLast(({ at }) => at < restarts[0].at);
+  const listKeys = (from, until) =>
+    run.acknowledged.flatMap(({ tick, key }) => (from < tick && tick < until ? key : []));
+  const [before, after] = [listKeys(0, crash.at), listKeys(crash.until, restarts[0].at)];
+  t.true(after.some((key) => key.endsWith('p') && before.includes(key)));
+  t.true(after.length < 60, `${after.length} writes`);
+});
+
 test('kills reach the points of a start and of catching up, and a last restart follows them', (t) => {
   const run = playRow('kill-all');
   const kills = listActs(run, 'crash-at');

@@ -8,6 +8,8 @@ import { isDangerous, isWrite } from '../tried-points.ts';
 
 const MAX_TEARS = 3;
 const MAX_READS = 16;
+/** Among so many writes, `keepWriting` changes a key that is older than the last crash. */
+const WRITES_PER_CHANGE = 48;
 
 /**
  * Cuts the power again after one write, which a start may have appended behind a torn record. Returns false if none
@@ -39,6 +41,16 @@ export function* cutPowerAfterRecovery(stage: CrashStage): Ticks {
   if (context.tick >= lastTick || stopped.size > 0 || nemesis.outages.length > length) return;
   if (hosts.some((host) => crashPoints.hasUnsyncedData(host)))
     nemesis.inject({ kind: 'crash', loses: 'contents' }, hosts, context.tick + 1);
+}
+
+/** A start may let old values beat new ones. Only another start shows that, and a compaction before it would hide it. */
+export function* restartAfterChanges(stage: CrashStage): Ticks {
+  const { context, nemesis, crashPoints, hosts, lastTick, stopped } = stage;
+  const [{ length }, lastCount] = [nemesis.outages, context.writtenKeys.length + WRITES_PER_CHANGE];
+  const isDue = (): boolean =>
+    stopped.size === 0 && crashPoints.stopping.length === 0 && nemesis.outages.length === length;
+  yield* context.wait(lastTick, () => !isDue() || context.writtenKeys.length > lastCount);
+  if (context.tick < lastTick && isDue()) nemesis.inject({ kind: 'kill' }, hosts, context.tick + 1);
 }
 
 /** A start may serve half of a value, or one that is not synced. The next crash would wipe that out unseen. */

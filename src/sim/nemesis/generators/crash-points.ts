@@ -12,7 +12,7 @@ import type { Ticks } from '../context.ts';
 import { type CrashStage, type FaultGenerator, LONG, type Stage } from '../generator.ts';
 import { type Candidate, chooseNextCrash, countMisses, type NextCrash, testRarity } from '../next-crash.ts';
 import { isTearable, isTried, isWrite, listOpenForms } from '../tried-points.ts';
-import { cutPowerAfterRecovery, readOnceUp, restartAfterTear } from './after-crash.ts';
+import { cutPowerAfterRecovery, readOnceUp, restartAfterChanges, restartAfterTear } from './after-crash.ts';
 import { keepBursting, keepWriting, readUnderLeader } from './crash-requests.ts';
 
 /** Small stores often compact their logs after a hundred entries. After so many writes without any news, the script ends. */
@@ -236,7 +236,7 @@ class CrashPointSearch {
     if (form === 'delayed') isComplete = yield* this.#cutPowerBeforeSync(point);
     // A tear that has been tried is repeated only for the points of its recovery.
     else if (form === 'torn' && !isTried(point)) isComplete = yield* restartAfterTear(this.#stage, point);
-    else if (form !== 'kill') this.asides.push(cutPowerAfterRecovery(this.#stage));
+    else this.asides.push((form === 'kill' ? restartAfterChanges : cutPowerAfterRecovery)(this.#stage));
     if (isComplete) this.#markTried(crash);
     return true;
   }
@@ -379,7 +379,7 @@ class CrashPointSearch {
     nemesis.record(this.#round, numbers, context.tick + extraTicks + 1);
     const others = lagTicks > 0 ? numbers.filter((host) => !stopped.has(host)) : [];
     stopped.clear();
-    crashPoints.stopping &&= [];
+    crashPoints.stopping = [];
     if (others.length > 0)
       yield* context.wait(nemesis.record(this.#round, others, context.tick + extraTicks + lagTicks).until);
     const forms = losses[0]?.forms.filter((one) => losses.every((loss) => loss?.forms.includes(one))) ?? [];
