@@ -32,7 +32,9 @@ inBrowser(
       folder,
     );
     t.is(status, 1, stdout);
-    t.regex(stdout, /all hosts lose power +lost writes +\? +yes\n/);
+    // After a kill, the store that syncs its writes still serves a record that it has not synced.
+    t.regex(stdout, /all hosts lose power +lost writes +\? +stale reads\n/);
+    t.regex(stdout, /all hosts are killed +yes +\? +yes\n/);
     t.regex(stdout, /all hosts are killed \* +yes +– +none stale +0 % +0\.\d s /);
     t.regex(stdout, /undecided: misspelled\/orrery.yaml:5:1: .*expekt/);
     const [
