@@ -48,8 +48,11 @@ export class DrivenCluster {
     const acts = planned.acts.filter(
       (act) => act.kind === 'request' && !act.viaWorkload && act.at < (firstFault?.at ?? Infinity),
     );
+    // The baseline counts the hosts that serve each key, so its reads must not be shortened.
+    const { batches: _batches, ...network } = planned.network;
     this.scenario = {
       ...planned,
+      network,
       workload: this.plan,
       acts,
       heal: undefined,

@@ -13,29 +13,35 @@ export class RealFileInspector implements FileInspector<FileChange> {
   readonly #workingFolder: string;
   /** By real inode number. A file that is removed keeps its last path. */
   readonly #paths = new Map<number, string>();
+  /** By the ID of a file that has lost its name. Another file may have that name now. */
+  readonly #oldNames = new Map<number, string>();
 
   constructor(getHost: () => RealHost, workingFolder: string) {
     this.#getHost = getHost;
     this.#workingFolder = workingFolder;
   }
 
+  noteChange(change: FileChange): void {
+    if (change.kind === 'unlink')
+      this.#oldNames.set(change.inode, `the deleted ${this.#shorten(decodePath(change.path))}`);
+    if (change.kind === 'rename' && change.replaced)
+      this.#oldNames.set(change.replaced.inode, `the replaced ${this.#shorten(decodePath(change.toPath))}`);
+  }
+
   getPath(change: FileChange): string {
     const { folder, inodeIds } = this.#getHost();
     const inode = inodeIds.findReal(Number(change.inode));
     if (!changesContent(change))
-      this.#paths.set(
-        inode,
-        Buffer.from(change.kind === 'rename' ? change.toPath : change.path, 'latin1').toString(),
-      );
+      this.#paths.set(inode, decodePath(change.kind === 'rename' ? change.toPath : change.path));
     // The tracer reports a write without a name.
     if (!this.#paths.has(inode)) this.#scan(folder.path, '');
-    const path = this.#paths.get(inode) ?? 'a deleted file';
+    const path = this.#paths.get(inode) ?? this.#oldNames.get(Number(change.inode)) ?? 'a deleted file';
     this.#paths.set(inode, path);
     return this.#shorten(path);
   }
 
   getOldPath(change: FileChange): string | undefined {
-    return changesContent(change) ? undefined : this.#shorten(Buffer.from(change.path, 'latin1').toString());
+    return changesContent(change) ? undefined : this.#shorten(decodePath(change.path));
   }
 
   #shorten(path: string): string {
@@ -67,4 +73,8 @@ export class RealFileInspector implements FileInspector<FileChange> {
       else if (status?.isDirectory() && path !== '/inodes') this.#scan(root, path);
     }
   }
+}
+
+function decodePath(path: string): string {
+  return Buffer.from(path, 'latin1').toString();
 }

@@ -28,6 +28,8 @@ export interface ErrorFacts extends ErrorCause {
 
 export interface ErrorOrigin {
   readonly host: number;
+  /** Set for a service. */
+  readonly tick?: number;
   /** The start of the message, such as `node 3, tick 120`. */
   readonly hostAndTime: string;
 }

@@ -2,6 +2,7 @@ import test from 'ava';
 import { formatScenario } from '../../../src/runner/open/parse/format-scenario.ts';
 import { IS_SOAK } from '../../soak.ts';
 import { runCluster } from '../../systems/services/small-cluster.ts';
+import { RESTART, runHooked } from '../baseline/hooked-store.ts';
 
 /** `hub` has the data, so a request costs the same with any number of hosts. */
 const FILES = {
@@ -81,4 +82,28 @@ test('samples find a host that misses the writes of its downtime, with the witne
 
 test('a host that refuses reads after its restart fails recovery in spite of samples', async (t) => {
   t.regex((await run(t, 'refuses')).unmet, /^recovery broken: after the faults, db3 does not serve/);
+});
+
+/** db2 redirects all requests to db1, but `hook` may serve some itself. */
+const runRedirected = (t, hook: string, batches = 'final-reads') =>
+  runHooked(t, `${hook}; if (me !== 'db1') return send(307, '', { location: 'http://db1' + key })`, {
+    workload: 'once: 1, clients: 12',
+    rest: `${RESTART}\nnetwork: { batches: ${batches} }`,
+  });
+
+test('if one host serves all reads, most keys are read once, unless the scenario has no batches', async (t) => {
+  const { unmet, tested, scenario } = await runRedirected(t, '');
+  t.is(unmet, '');
+  t.true(tested.sampledKeys > 10);
+  t.is(scenario.baseline.norm.reading, 2);
+  t.is((await runRedirected(t, '', 'never')).tested.sampledKeys, undefined);
+});
+
+test('a follower that serves only a few keys itself gets reads of all keys', async (t) => {
+  // It has redirected the first reads, which are those of the keys that are read at every host.
+  const hook =
+    'if (isRestarted && !isWrite && performance.now() > 350 && (fs.reads = (fs.reads ?? 0) + 1) > 10) return send(404)';
+  const { unmet, tested } = await runRedirected(t, hook);
+  t.regex(unmet, /^convergence broken/);
+  t.is(tested.sampledKeys, undefined);
 });

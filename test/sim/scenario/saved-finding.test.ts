@@ -39,3 +39,16 @@ test("a finding that is saved again names the package's version, and states its 
       workload: { connections: 'new' },
     });
 });
+
+test("only a finding of an earlier release leaves Python's output buffered, also when it is saved again", (t) => {
+  const build = (text) => buildScenario(parseScenario(text, 'x.yaml'), 1);
+  const getValue = (text) => build(text).hosts[0].process.env?.PYTHONUNBUFFERED;
+  const text = SHRUNK.replace('file: server.js', 'command: ./server') + formatBaseline('details: {}');
+  const old = `${text}savedBy: 0.10.0`;
+  t.deepEqual([text, formatScenario(build(text)), old, formatScenario(build(old))].map(getValue), [
+    undefined,
+    undefined,
+    '',
+    '',
+  ]);
+});

@@ -9,6 +9,8 @@ import { getList, type Survivor } from './survivors.ts';
 export interface FileInspector<C extends Change> {
   /** Returns the path that the changed file has now, or last had. */
   getPath(change: C): string;
+  /** Hears of every change, also before they are followed, so it must not look at the files. */
+  noteChange?(change: C): void;
   /** Returns the path that a file had before this rename. */
   getOldPath?(rename: C): string | undefined;
   /** Returns what a write has just written, with one Latin-1 character per byte. */
@@ -32,6 +34,7 @@ export class DiskReporter<C extends Change> {
 
   /** Looks at a change as soon as it is made, and returns the function that reports it when its time has come. */
   inspect(change: C): (() => void) | undefined {
+    this.#files.noteChange?.(change);
     const fact = this.#observer.followsChanges ? this.#describe(change) : undefined;
     const stack = fact && this.#files.readStack?.();
     return fact && (() => this.#record({ ...fact, ...(stack && { stack }) }));

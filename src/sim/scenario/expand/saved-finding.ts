@@ -1,8 +1,9 @@
 /** A saved scenario keeps the defaults of the release that wrote it, so that it goes on showing its failure. */
 import type { ScenarioFile } from '../file/scenario-fields.ts';
+import type { HostPlan } from '../scenario.ts';
 
 /** What a saved scenario has in `savedBy`. A test keeps it equal to the version of the package. */
-export const RELEASE = '0.10.0';
+export const RELEASE = '0.11.0';
 
 interface ChangedDefault {
   /** The first release with today's default. */
@@ -24,11 +25,23 @@ const CHANGED_DEFAULTS = {
   },
   /** Before, each request had a new connection. */
   connections: { since: '0.7.0', looksOlder: (file) => statesAllFields(file) || lacksDetails(file) },
+  /** Before, Python buffered the output of a command. */
+  unbuffered: {
+    since: '0.11.0',
+    looksOlder: (file) =>
+      (file.finding ?? file.race?.schedule) !== undefined || statesAllFields(file) || lacksDetails(file),
+  },
 } satisfies Record<string, ChangedDefault>;
 
 export function hasOldDefault(file: ScenarioFile, name: keyof typeof CHANGED_DEFAULTS): boolean {
   const { since, looksOlder }: ChangedDefault = CHANGED_DEFAULTS[name];
   return file.savedBy === undefined ? looksOlder?.(file) === true : toNumber(file.savedBy) < toNumber(since);
+}
+
+export function withBufferedOutput(host: HostPlan): HostPlan {
+  const { process } = host;
+  if (process?.command === undefined || process.env?.['PYTHONUNBUFFERED'] !== undefined) return host;
+  return { ...host, process: { ...process, env: { ...process.env, PYTHONUNBUFFERED: '' } } };
 }
 
 function toNumber(release: string): number {

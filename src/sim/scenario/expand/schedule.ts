@@ -41,7 +41,12 @@ export function planSchedule(file: ScenarioFile, context: ExpansionContext): Sch
   );
   const healFields = file.heal ?? getDefaultHeal(file, callTimes?.endTick, lastActTick);
   const heal = healFields && { ...healFields, convergeTicks };
-  const plan = { heal, workload: planWorkload(file), network: file.network, profile: file.profile };
+  const plan = {
+    heal,
+    workload: planWorkload(file),
+    network: { latency: file.network.latency },
+    profile: file.profile,
+  };
   return { heal, endTick: file.end ?? getDefaultEnd(plan, lastActTick) };
 }
 

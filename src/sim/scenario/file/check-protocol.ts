@@ -30,7 +30,7 @@ export function checkProtocol(file: ScenarioFile, reportError: ReportError): voi
         reportError([field], `${field} applies only to services`, 'a scenario with services');
   if (services !== undefined && file.network.bandwidth?.bytesPerTick !== undefined)
     reportError(['network', 'bandwidth', 'bytesPerTick'], NO_BYTE_LIMIT.problem, NO_BYTE_LIMIT.allowed);
-  for (const field of ['addresses', 'reads', 'stalls'] as const)
+  for (const field of ['addresses', 'reads', 'batches', 'stalls'] as const)
     if (services === undefined && file.network[field] !== undefined)
       reportError(['network', field], `${field} applies only to services`, 'a scenario with services');
   for (const field of Object.keys(serviceWorkloadFields) as (keyof typeof serviceWorkloadFields)[])
