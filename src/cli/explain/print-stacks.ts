@@ -8,8 +8,10 @@ import { isOfOneThread, type Stop, type StoryLine } from '../../runner/explain/s
 import { readStacks, type Stack } from '../../runner/inspect/read-stacks.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { createWording } from '../../runner/run/create-wording.ts';
+import { attemptRerun } from '../../runner/shrink/reruns/cut-run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';
+import type { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 import { out } from '../output.ts';
 
 const MAX_FRAMES = 10;
@@ -19,19 +21,14 @@ const MAX_FRAME_LENGTH = 150;
 const LIBRARY_FRAME =
   /^(?:void )?(?:_|(?:runtime|syscall|internal|os|net|bufio|io|sync|time|fmt|log|java|jdk|sun)[./]|<?(?:std|core|alloc)::)|\((?:\.\.\/sysdeps|\.\/(?:nptl|libio|stdio-common)|\/rustc|library|\/usr\/include)\//;
 
-/**
- * Prints the stacks at the decisive steps of a story. Each takes another run up to its step.
- * @param label set for a moment that is no step. The remarks on stacks then stand above already
- */
+/** Prints the stacks at the decisive steps of a story. Each takes another run up to its step. */
 export function printStacks(
   file: string,
   scenario: Scenario,
   lines: readonly Pick<StoryLine, 'stops'>[],
   paint: Paint,
   budget: Budget,
-  label?: string,
 ): void {
-  const { name } = createWording(scenario);
   const printed = new Set<string>();
   let reason = 'docs/reference/failures.md#stacks lists the reasons';
   for (const [index, { stops = [] }] of lines.entries())
@@ -45,24 +42,15 @@ export function printStacks(
         reason = 'the hook that reads the stacks of scripts changes the timing of this run';
         continue;
       }
-      const plan = scenario.hosts[stop.host - 1]?.process;
-      const folder = resolve(dirname(file), (plan?.command !== undefined && plan.cwd) || '.');
-      const shown = chooseFrames(stacks, stop).map((frames) =>
-        frames.map((frame) => relocate(frame, folder)),
-      );
+      const shown = listOwnFrames(file, scenario, stacks, stop);
       if (shown.length === 0) continue;
-      const title =
-        stop.role === 'hang' || stop.role === 'refusal'
-          ? `the stacks of ${name(stop.host)}, which does not ${stop.role === 'hang' ? 'respond' : 'serve'}`
-          : `the stack of ${name(stop.host)} at the ${stop.role}`;
       out.lines([
         '',
-        `  ${paint.strong(label ?? `step ${index + 1}`)}: ${title}`,
+        `  ${paint.strong(`step ${index + 1}`)}: ${formatTitle(scenario, stop)}`,
         ...formatStacks(shown, stop, printed),
       ]);
       for (const frames of shown) printed.add(`${frames}`);
     }
-  if (label !== undefined) return;
   if (printed.size > 0)
     out.lines([
       '',
@@ -70,6 +58,65 @@ export function printStacks(
     ]);
   else if (lines.some(({ stops }) => stops?.some(({ role }) => role)))
     out.lines(['', paint.faint(`  no stack could be read; ${reason}`)]);
+}
+
+/** Returns the stack of a program whose death has ended the run, as one during the start does. It takes another run. */
+export function formatExitStack(
+  file: string,
+  scenario: Scenario,
+  { facts }: CustomProtocolError,
+): readonly string[] {
+  const { origin: { host, tick } = {}, end, isDeliberate } = facts;
+  if (host === undefined || tick === undefined || end === undefined || isDeliberate) return [];
+  return formatStack(file, scenario, { host, tick, call: { kind: 'exit' }, role: 'exit' }, '');
+}
+
+/** Returns the stack of a proved change or, if that has none, the one of the last step that has any. */
+export function formatOneStack(
+  file: string,
+  scenario: Scenario,
+  lines: readonly StoryLine[],
+  proved: Stop | undefined,
+  paint: Paint,
+): readonly string[] {
+  const stops = lines.flatMap(({ stops = [] }, index) =>
+    stops.flatMap((stop) => (stop.role && isOfOneThread(stop) ? { stop, label: `step ${index + 1}` } : [])),
+  );
+  for (const { stop, label } of [
+    ...(proved ? [{ stop: proved, label: `${proved.tick} ms` }] : []),
+    ...stops.slice(-1),
+  ]) {
+    const stack = formatStack(file, scenario, stop, `${paint.strong(label)}: `);
+    if (stack.length > 0) return ['', ...stack];
+  }
+  return [];
+}
+
+function formatStack(file: string, scenario: Scenario, stop: Stop, prefix: string): readonly string[] {
+  const stacks = attemptRerun(() => readStacks(scenario, stop)) ?? [];
+  if (stacks === 'needs gdb') return [`  to see ${formatTitle(scenario, stop)}, install gdb`];
+  const shown = stacks === 'other course' ? [] : listOwnFrames(file, scenario, stacks, stop);
+  return shown.length === 0
+    ? []
+    : [`  ${prefix}${formatTitle(scenario, stop)}`, ...formatStacks(shown, stop, new Set())];
+}
+
+function formatTitle(scenario: Scenario, { host, role }: Stop): string {
+  const name = createWording(scenario).name(host);
+  return role === 'hang' || role === 'refusal'
+    ? `the stacks of ${name}, which does not ${role === 'hang' ? 'respond' : 'serve'}`
+    : `the stack of ${name} at the ${role}`;
+}
+
+function listOwnFrames(
+  file: string,
+  { hosts }: Scenario,
+  stacks: readonly Stack[],
+  stop: Stop,
+): readonly Stack[] {
+  const plan = hosts[stop.host - 1]?.process;
+  const folder = resolve(dirname(file), (plan?.command !== undefined && plan.cwd) || '.');
+  return chooseFrames(stacks, stop).map((frames) => frames.map((frame) => relocate(frame, folder)));
 }
 
 /** Threads without a frame of the program are left out, if others have one. */

@@ -6,15 +6,20 @@ import type { GradeSearch } from '../../runner/drive/grade-search.ts';
 import { DEFAULT_TIME_MS, gradeStores } from '../../runner/drive/grade-search.ts';
 import { formatJson } from '../../runner/drive/result-files.ts';
 import type { NamedStore } from '../../runner/open/stores.ts';
-import { describeReturn, failsStore, listCauses, summarizeCause } from '../../runner/report/grade/causes.ts';
+import {
+  describeEarlier,
+  describeReturn,
+  failsStore,
+  listCauses,
+  summarizeCause,
+} from '../../runner/report/grade/causes.ts';
 import { reportCrashPoints } from '../../runner/report/grade/crash-points.ts';
 import { createGrid, summarizeRow } from '../../runner/report/grade/grid.ts';
-import type { StoreTable } from '../../runner/report/grade/report.ts';
+import type { StoreTable, TableFailure } from '../../runner/report/grade/report.ts';
 import { formatGradeReport, formatGrid } from '../../runner/report/grade/terminal.ts';
 import { formatGradeCsv } from '../../runner/report/grade/text-files.ts';
 import { formatBaseline } from '../../runner/report/terminal/baseline.ts';
 import { formatHeadline } from '../../runner/report/terminal/run.ts';
-import { getLabel } from '../../runner/run/labels.ts';
 import { AIMED } from '../../runner/search/grade/grade-store.ts';
 import { OWN_ROUNDS } from '../../runner/search/grade/situations.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';
@@ -89,17 +94,20 @@ export async function printStoreGrades(
         err.line(`  ${stores.length > 1 ? place : ''}${formatCount(rowCount, 'row')} planned`);
       if (earlierCauses > 0) err.line(`  first looking for ${formatCount(earlierCauses, 'earlier cause')}`);
     },
+    onSavedRun: (name, cause) =>
+      announce(sanitize(`  ${stores.length > 1 ? `${name}: ` : ''}${describeEarlier(cause)}`)),
     onBegin: (row, work) => {
       const { tried = [], untried = [] } = reportCrashPoints(row) ?? {};
       const points =
         untried.length > 0 ? `, after ${tried.length} of ${tried.length + untried.length} crash points` : '';
       const run = `run ${row.runs.length + row.repeats.length + 1}`;
       const own = row.needsShortRun ? 'restarts without crash points' : run + points;
-      showProgress(`${row.situation.title}: ${work === 'own' ? own : `${run}, with saved faults`}`);
+      const texts = { own, saved: `${run}, with saved faults`, cut: 'cutting the failing run' };
+      showProgress(`${row.situation.title}: ${texts[work]}`);
     },
     onRun: (table, row) => {
       for (const { first, failures } of listCauses(table)) {
-        const id = first.diagnosis?.id ?? first.key;
+        const id = getCauseId(first);
         const news = `${first.seenBefore ? `${describeReturn(failures)},` : 'found'} in "${first.situation}": ${summarizeCause(first)}`;
         if (first.seenBefore && !failsStore(first)) announceChange(`cause ${id}`, 'seen', news);
         if (!failsStore(first) || announced.has(id)) continue;
@@ -109,7 +117,7 @@ export async function printStoreGrades(
         announced.set(id, line);
       }
       for (const { summary, runs } of table.unseen) {
-        const line = `not seen in ${formatCount(runs, 'run')} so far: ${getLabel(summary)}`;
+        const line = `not seen in ${formatCount(runs, 'run')} so far: ${summary}`;
         if (runs > 0) announceChange(summary, 'unseen', line);
       }
       if (err.isTerminal) grid = ['', ...formatGrid(createGrid(table), paint)];
@@ -136,6 +144,11 @@ export async function printStoreGrades(
   terminal.warnOfAcceptedKeys();
   if (bugs.length > 0) throw bugs[0];
   return EXIT_BY_SEARCH_VERDICT[report.verdict];
+}
+
+/** A rerun of the cut run can turn a loss into one that a lost change explains. It is still the bug that was announced. */
+function getCauseId({ diagnosis, key }: TableFailure): string {
+  return (diagnosis?.id === 'change-lost' ? diagnosis.belongsTo : diagnosis?.id) ?? key;
 }
 
 /**

@@ -13,6 +13,7 @@ import type { ObservedStart } from '../../systems/compose/observed-start.ts';
 import { lastLines } from '../../systems/native/program-runner.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 import { TracerError } from '../../systems/sandbox/tracer-error.ts';
+import { formatExitStack } from '../explain/print-stacks.ts';
 import { StartWatch } from './start-watch.ts';
 
 export interface Start {
@@ -50,14 +51,14 @@ export function startText(file: string, text: string, client?: DraftedScenario['
   try {
     const { build, seed } = prepareTestcase({ file, text });
     const startup = { timeFrom: 'ready', endsWithClients: true, awaitsStatements: true } as const;
-    return play({ ...build(seed), startup }, client);
+    return play(file, { ...build(seed), startup }, client);
   } catch (error) {
     if (!isUserError(error) || error instanceof TracerError) throw error;
     return { status: EXIT.badInput, lines: [], error: error.message };
   }
 }
 
-function play(scenario: Scenario, client?: DraftedScenario['client']): Start {
+function play(file: string, scenario: Scenario, client?: DraftedScenario['client']): Start {
   const plans = scenario.hosts.flatMap(({ process }) => process ?? []);
   const clientName = plans.find(({ role }) => role === 'client')?.service ?? '';
   const watch = new StartWatch(scenario);
@@ -121,6 +122,7 @@ function play(scenario: Scenario, client?: DraftedScenario['client']): Start {
     .split('\n')
     .filter((line) => line !== '' && !error?.message.includes(line));
   if (output.length > 0) lines.push(`The last output of ${blamed}:`, ...output.map((line) => `  ${line}`));
+  if (error) lines.push(...formatExitStack(file, scenario, error).map((line) => line.slice(2)));
   const observed = {
     hasSucceeded: status === EXIT.ok,
     statuses: statuses.map(Number),

@@ -129,4 +129,5 @@ export function placeFindings(
       const hadStar = promised || (saved?.near.record.allowed === allowed && !row.situation.fallback);
       places.push({ earlier, row, saved: hadStar || !row.situation.isPromised ? saved : undefined });
     }
+  for (const cause of causes) cause.countSavedRun();
 }

@@ -11,19 +11,27 @@ import type { NamedStore } from '../open/stores.ts';
 import { loadStore } from '../open/stores.ts';
 import type { Testcase } from '../open/testcase.ts';
 import { formatGradePage } from '../report/grade/page.ts';
-import type { GradedStore, GradeReport, StoreTable, TableRow } from '../report/grade/report.ts';
-import { createGradeReport } from '../report/grade/report.ts';
+import type {
+  EarlierSummary,
+  GradedStore,
+  GradeReport,
+  StoreTable,
+  TableRow,
+} from '../report/grade/report.ts';
+import { createGradeReport, summarizeEarlier } from '../report/grade/report.ts';
 import { formatGradeMarkdown } from '../report/grade/text-files.ts';
 import { pageParts } from '../report/pages/page-parts.ts';
+import type { SavedRun } from '../search/grade/earlier-cause.ts';
 import { StoreGrading } from '../search/grade/grade-store.ts';
 import type { GradingOptions } from '../search/grade/grader.ts';
 import type { Row } from '../search/grade/row.ts';
 import { placeFindings, readFindings, saveFindings } from './grade-findings.ts';
 import { toGrader } from './grade-tasks.ts';
-import { measureBaselines } from './measure-baselines.ts';
+import { createBaselineWorker, measureBaselines } from './measure-baselines.ts';
 import { readNearFinding } from './read-finding.ts';
 import { formatJson, OUT_ADVICE } from './result-files.ts';
 import { saveCoverage } from './save-coverage.ts';
+import { checkSavedRuns } from './saved-runs.ts';
 import type { SearchSettings } from './settings.ts';
 import { createWorkers } from './task-workers.ts';
 
@@ -37,6 +45,8 @@ export interface GradeSearch
   /** Whether the grading of a store ends at its first broken promise that is not accepted. */
   readonly failsFast?: boolean;
   readonly onStart: (name: string, grading: StoreGrading, earlierCauses: number) => void;
+  /** Called when the saved run of an earlier cause has been played. */
+  readonly onSavedRun?: (name: string, cause: EarlierSummary) => void;
   /** @param row the one that has had another run, if the table shows it */
   readonly onRun: (table: StoreTable, row: TableRow | undefined) => void;
   /** Called when an internal error has ended the grading of one of several stores. */
@@ -75,9 +85,6 @@ export async function gradeStores(
   for (const [index, entry] of graded.entries()) {
     if (search.signal?.aborted) break;
     const stop = new AbortController();
-    const signal = search.failsFast
-      ? AbortSignal.any([stop.signal, search.signal ?? stop.signal])
-      : search.signal;
     const onRun = ({ situation }: Row): void => {
       const table = must(save().stores[index], 'a table');
       const row = table.rows.find(({ name }) => name === situation.name);
@@ -86,8 +93,8 @@ export async function gradeStores(
     };
     clearCodeFacts();
     try {
-      await gradeStore(entry, { ...search, signal }, onRun);
-      if (signal?.aborted)
+      await gradeStore(entry, search, stop.signal, onRun);
+      if (stop.signal.aborted || search.signal?.aborted)
         entry.grading?.remarks.push(
           stop.signal.aborted ? '--fail-fast has ended the grading' : 'the grading was interrupted',
         );
@@ -106,29 +113,56 @@ export async function gradeStores(
   return { report: save(), page };
 }
 
-async function gradeStore(store: GradedStore, search: GradeSearch, onRun: (row: Row) => void): Promise<void> {
+/** @param stop aborts at the broken promise that ends a grading with `failsFast` */
+async function gradeStore(
+  store: GradedStore,
+  search: GradeSearch,
+  stop: AbortSignal,
+  onRun: (row: Row) => void,
+): Promise<void> {
   const { name, file, earlier = [] } = store;
-  const { signal, seedCount, timeLimitMs, rowNames, onBegin, onPromisedDone } = search;
+  const { signal: interruption, seedCount, timeLimitMs, rowNames, onBegin, onPromisedDone } = search;
+  const signal = AbortSignal.any([stop, interruption ?? stop]);
   const budget = new Budget(timeLimitMs ?? DEFAULT_TIME_MS, signal);
   const startMs = performance.now();
   const { testcase, swarm } = loadStore(file);
   const firstSeed = search.firstSeed ?? testcase.seed;
-  search.onProgress?.(
-    () =>
-      `  ${sanitize(name)}: measuring the baseline, ${Math.round((performance.now() - startMs) / 1000)} s so far`,
+  const showProgress = (activity: string): void =>
+    search.onProgress?.(
+      () => `  ${sanitize(name)}: ${activity}, ${Math.round((performance.now() - startMs) / 1000)} s so far`,
+    );
+  const first = createBaselineWorker({ signal: interruption });
+  const source = testcase.unmeasured?.source ?? testcase.source;
+  showProgress('playing the saved runs');
+  await checkSavedRuns(
+    earlier,
+    (finding) => first.run({ source, finding, rowNames }) as Promise<SavedRun | null>,
+    (cause) => search.onSavedRun?.(name, summarizeEarlier(cause, earlier)),
   );
-  const predecessor = await measureBaselines([testcase], { signal });
+  showProgress('measuring the baseline');
+  const predecessor = await measureBaselines([testcase], { signal: interruption }, first);
   const scenario = testcase.build(firstSeed);
   const grade = async (settings: SearchSettings): Promise<void> => {
-    const workers = createWorkers('grade', testcase, firstSeed, { ...settings, signal }, predecessor);
+    const workers = createWorkers(
+      'grade',
+      testcase,
+      firstSeed,
+      { ...settings, signal: interruption },
+      predecessor,
+    );
+    // The workers of a queue finish their runs.
+    const closing = settings.executors ? undefined : stop;
     store.swarm = swarm;
     const options: GradingOptions = {
-      graders: workers.map((worker) => toGrader(worker, file, join(search.outFolder, 'grade', name))),
+      graders: workers.map((worker) =>
+        toGrader(worker, file, join(search.outFolder, 'grade', name), closing),
+      ),
       firstSeed,
       seedCount,
       budget,
       fillsTable: timeLimitMs === undefined || seedCount !== undefined,
       signal,
+      interruption,
       accepted: search.getAccepted(file),
       earlier,
       onBegin,

@@ -4,20 +4,29 @@ import type { Baseline } from '../../sim/scenario/baseline.ts';
 import { createMeasurementError } from '../open/measured-testcase.ts';
 import type { Testcase, TestcaseText } from '../open/testcase.ts';
 import { LostWorkerError, type PoolOptions, PoolWorker } from '../search/pool/worker-pool.ts';
+import type { SavedRunTask } from './saved-runs.ts';
 
 export interface BaselineJob {
   readonly search: 'baseline';
 }
 
+type BaselineOptions = Pick<PoolOptions, 'stderr' | 'signal'>;
+type BaselineWorker = PoolWorker<TestcaseText | SavedRunTask, unknown, never>;
+
+/** It also plays the saved runs that come before a baseline. */
+export function createBaselineWorker(options: BaselineOptions): BaselineWorker {
+  const job: BaselineJob = { search: 'baseline' };
+  return new PoolWorker(job, { ...options, size: 1 }, new Set());
+}
+
 /** Returns the `predecessor` for a pool with the same options. It has no process if nothing had to be measured. */
 export async function measureBaselines(
   testcases: readonly Testcase[],
-  options: Pick<PoolOptions, 'stderr' | 'signal'> = {},
+  options: BaselineOptions = {},
+  worker = createBaselineWorker(options),
 ): Promise<PoolOptions['predecessor']> {
-  const job: BaselineJob = { search: 'baseline' };
-  const worker = new PoolWorker<TestcaseText, Baseline, never>(job, { ...options, size: 1 }, new Set());
   for (const { file, measureWith } of testcases)
-    await measureWith?.((source) => worker.run(source)).catch((error: unknown) => {
+    await measureWith?.((source) => worker.run(source) as Promise<Baseline>).catch((error: unknown) => {
       worker.close();
       options.signal?.throwIfAborted();
       throw error instanceof LostWorkerError ? createMeasurementError(file, error.message) : error;

@@ -92,6 +92,10 @@ export function readNearFinding(file: string, searched: Testcase, warn: (line: s
   return {
     record,
     scenario: canRepeat ? scenario : undefined,
+    cut:
+      record.row && record.unshrunk && unshrunk
+        ? { scenario: saved, wholeFile: join(dirname(file), record.unshrunk) }
+        : undefined,
     tactics: tactics.output,
     planRow: row && ((attempt) => planRun(row, attempt)),
   };
@@ -118,7 +122,7 @@ function readUnshrunk(
 }
 
 /** Loads none of its programs. */
-function readScenario(file: string): Scenario {
+export function readScenario(file: string): Scenario {
   const parsed = parseScenario(readTestcaseText(file), file);
   return buildScenario(parsed, parsed.seed);
 }

@@ -18,6 +18,7 @@ import { createBatchRunner } from '../search/sweep/run-batch.ts';
 import { createSeedRunner } from '../search/sweep/seed-runner.ts';
 import { runShrinkTask } from '../search/sweep/shrink-seed.ts';
 import type { BaselineJob } from './measure-baselines.ts';
+import { playSavedRun, type SavedRunTask } from './saved-runs.ts';
 import { EXECUTORS, type TrialJob } from './task-workers.ts';
 
 /** Main function of a process spawned by a search or by `worker`: serves requests until its parent is gone. */
@@ -43,7 +44,11 @@ function measure(source: TestcaseText): Promise<Baseline> {
 }
 
 function prepareJob(job: BaselineJob | SweepJob | TrialJob | { readonly search: 'shrink' }): TaskHandler {
-  if (job.search === 'baseline') return { run: measure };
+  if (job.search === 'baseline')
+    return {
+      run: (task: TestcaseText | SavedRunTask) =>
+        'finding' in task ? runInMacrotask(() => playSavedRun(task)) : measure(task),
+    };
   if (job.search === 'shrink') return { run: runShrinkTask };
   if (job.search === 'sweep') {
     const testcases = job.testcases.map((text) => measured.get(text.file) ?? prepareTestcase(text));

@@ -1,6 +1,7 @@
 /** Repeats a run of services up to a moment, so that one of its hosts can be looked into. */
 
 import { must } from '../../base/lib/assert.ts';
+import { catchError } from '../../base/lib/attempt.ts';
 import type { ProgramInspector } from '../../sim/kernel/program.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { type Host, isRunning } from '../../sim/world/host.ts';
@@ -79,10 +80,14 @@ export function visitStop(
       throw new CustomProtocolError(`a service is in an endless loop at ${hang.tick} ms; stop before that`);
   };
   try {
-    play(
-      () => simulation.playTick(),
-      () => world.now > stop.tick || simulation.isOver,
+    const error = catchError(CustomProtocolError, () =>
+      play(
+        () => simulation.playTick(),
+        () => world.now > stop.tick || simulation.isOver,
+      ),
     );
+    // The exit that was looked for may be the one that ends the run.
+    if (error && (afterTick || !watch.isHit)) throw error;
     if (visitError !== undefined) throw visitError;
     if (!watch.isHit) visit();
     afterTick?.({ world, host, play });

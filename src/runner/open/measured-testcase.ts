@@ -45,6 +45,7 @@ export function withMeasurement(testcase: UnmeasuredTestcase, needs: BaselineNee
   };
   return {
     ...testcase,
+    unmeasured: { needs, source },
     measureHere,
     measureWith: async (measure) => {
       if (baseline === undefined && hasServices()) baseline = await measure(source);

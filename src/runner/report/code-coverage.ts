@@ -108,7 +108,7 @@ export function formatCodeCoverage(coverage: CodeCoverage | undefined): readonly
     // The share stays on one line.
     ...formatLabeled(
       'never ran',
-      `${sanitize(names.slice(0, MAX_NAMED).join(', '))}${more}; ${share.replaceAll(' ', '\0')}`,
+      `in the services: ${sanitize(names.slice(0, MAX_NAMED).join(', '))}${more}; ${share.replaceAll(' ', '\0')}`,
     ).map((line) => line.replaceAll('\0', ' ')),
     ...formatLabeled(' '.repeat('never ran'.length), HINT),
     ...gaps,
@@ -119,13 +119,14 @@ export function formatCodeCoverage(coverage: CodeCoverage | undefined): readonly
 export function describeCodeCoverage(coverage: CodeCoverage): readonly string[] {
   const { share, files } = coverage;
   const count = files.flatMap(({ neverRan }) => neverRan).length;
-  const missed = count === 0 ? '.' : `, and ${formatCount(count, 'function')} never ran. ${HINT}`;
+  const missed =
+    count === 0 ? '.' : `, and ${formatCount(count, 'function')} never ran in the services. ${HINT}`;
   return [
     ...(share ? [`${describeShare(share, coverage)}${missed}`] : []),
     ...describeGaps(coverage).map((text) => `Coverage was ${text}.`),
     ...files.map((one) => {
       const names = one.neverRan.map(({ name, line }) => `${name} (line ${line})`);
-      return `${one.file}: ${describeShare(one)}${names.length === 0 ? '' : `; never ran: ${names.join(', ')}`}`;
+      return `${one.file}: ${describeShare(one)}${names.length === 0 ? '' : `; never ran in the services: ${names.join(', ')}`}`;
     }),
   ];
 }

@@ -15,6 +15,8 @@ const LABELS = Object.entries({
   '% of a key that was never created fails': '% fails for a key that was never created',
   'an acknowledged write is lost: a power failure drops it from a file, despite a sync':
     'an acknowledged write is lost: it was synced, but a power failure still drops it from a file',
+  // The findings of earlier releases have this summary.
+  'an acknowledged write reaches a file, but is missing after a restart': 'an acknowledged write is lost',
 }).flatMap((texts) => ['a read', 'an update'].map((name) => texts.map((text) => text.replace('%', name))));
 
 /** Returns the label of a grading criterion, or of a cause that `grade` names. Most are their own label. */

@@ -36,7 +36,6 @@ export function findLastNeededFault(
     return fails(withFaults(scenario, acts, endTick - (acts.at(-1)?.at ?? 0)));
   };
   let [min, failing] = [firstCrash, faults.length];
-  // Many stores fail after any crash, so the first one is the default suspect.
   const guess = Math.max(firstCrash + 1, faults.filter(([act]) => act && act.at <= suspectTick).length);
   for (const length of [guess, guess - 1]) {
     if (length < min || length >= failing) continue;

@@ -213,3 +213,46 @@ needs(TRACER, 'python3').test('explain says so if the hook for stacks changes th
     /no stack could be read; the hook .* changes the timing/,
   );
 });
+
+needs(TRACER, 'gdb', 'cc').test('a death during the start has its stack, in explain and in init', (t) => {
+  const source =
+    '#include <unistd.h>\nvoid resume(int *volatile p) { *p = 1; }\nint main() { usleep(9); resume(0); }';
+  const text = 'services: { db: { command: ./dies, port: 80 } }\nworkload: {}\nswarm: { rounds: 1 }';
+  const folder = dirname(writeProject(t, text, { 'dies.c': source }));
+  execSync('cc -g -o dies dies.c', { cwd: folder });
+  for (const words of ['explain orrery.yaml', 'init --continue'])
+    t.regex(runApplication(words.split(' '), folder).stdout, /db1 at the exit\n +resume \(dies\.c:2\)/);
+});
+
+/** It syncs the name of `current`, but not its bytes, and then replaces that file. */
+const REPLACING_STORE = `import os, socket
+if not os.path.exists('current'):
+    with open('current', 'w') as file: file.write('log-1')
+print('the pointer is', repr(open('current').read()))
+os.fsync(os.open('.', os.O_RDONLY))
+with open('next', 'w') as file: file.write('log-1'), file.flush(), os.fsync(file)
+os.rename('next', 'current')
+server, values = socket.create_server(('', 80)), {}
+while True:
+    with server.accept()[0] as client:
+        key, *value = client.recv(99).decode().split() or ['']
+        if value: values[key] = value[0]
+        client.send((('OK' if value else values.get(key, 'not found')) + '\\n').encode())`;
+
+needs(TRACER, 'python3').test(
+  "explain names a replaced file, and quotes Python's prints or says that there are none",
+  (t) => {
+    const explain = (env) => {
+      const text = `services: { db: { command: /usr/bin/python3 store.py, port: 80, env: { ${env} } } }
+workload: { tcp: { put: '{key} {value}', read: '{key}' }, clients: 1, once: 1, connections: new }
+recovery: 1000
+timeFrom: ready
+heal: 400
+faults: [{ at: 150, crash: all, unsynced: lost, until: 200 }]`;
+      const folder = dirname(writeProject(t, text, { 'store.py': REPLACING_STORE }));
+      return runApplication(['explain', 'orrery.yaml', '--time', '0'], folder).stdout;
+    };
+    t.regex(explain(''), /5 bytes of the replaced\s+current.*\| the pointer is ''/s);
+    t.regex(explain("PYTHONUNBUFFERED: ''"), /db1 printed nothing; .* buffer/);
+  },
+);

@@ -115,6 +115,17 @@ export function formatCopies(run: WatchedRun, trail: Trail, copies: readonly Hos
         : '';
     return `last seen in ${sanitize(paths.join(', '))}${since}${also}`;
   };
+  const stops = listPeriods(run).filter(isStop);
+  const formatStop = (host: number): string => {
+    const last = trail.sightings.findLast(
+      (one) => one.host === host || (one.kind === 'sent' && one.to === host && one.received),
+    );
+    const seen = last?.kind === 'sent' && last.to === host ? last.received : last;
+    const stop = stops.find(
+      ({ hosts, from }) => hosts.includes(host) && from.eventIndex > (seen?.eventIndex ?? Infinity),
+    );
+    return stop ? `; its memory is gone at ${time(stop.from.tick)}` : '';
+  };
   const others = listServerHosts(run.scenario)
     .filter((host) => all.has(host) || listTargetHosts(run.scenario).includes(host))
     .filter((host) => copies.every((copy) => copy.host !== host));
@@ -123,7 +134,7 @@ export function formatCopies(run: WatchedRun, trail: Trail, copies: readonly Hos
     ...others.map((host) => ({
       host,
       cells: all.has(host)
-        ? [early.has(host) ? 'received' : 'received later', 'not seen in a file']
+        ? [early.has(host) ? 'received' : 'received later', `not seen in a file${formatStop(host)}`]
         : ['not seen'],
     })),
   ];

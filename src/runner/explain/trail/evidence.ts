@@ -32,10 +32,15 @@ export function collectEvidence(
     leadTick === undefined || checker === 'convergence' ? (steps.at(-1)?.tick ?? 0) : tick + NEAR_MS;
   const host = lead?.host ?? last?.host;
   const odd = checker === 'convergence' ? findDisagreement(run, witness) : undefined;
-  const isBehind = (odd && odd.rest !== 'later-writes') || last?.role === 'refusal' || last?.role === 'hang';
+  const isStuck = last?.role === 'refusal' || last?.role === 'hang';
+  const isBehind = isStuck || (odd && odd.rest !== 'later-writes');
   return {
     copies: trail && checker !== 'register' ? formatCopies(run, trail, copies) : [],
-    output: quoteOutput(run, { fromTick: tick - NEAR_MS, tick, toTick, host, told: witness.events }, room),
+    output: quoteOutput(
+      run,
+      { fromTick: tick - NEAR_MS, tick, toTick, host, isStuck, told: witness.events },
+      room,
+    ),
     exchange: isBehind && host !== undefined ? quoteExchange(run, odd?.host ?? host).slice(0, room) : [],
   };
 }

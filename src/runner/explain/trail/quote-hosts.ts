@@ -23,6 +23,8 @@ export interface Scene {
   readonly tick: number;
   readonly toTick: number;
   readonly host: number | undefined;
+  /** Whether the hosts are stuck, so that their last lines matter too. */
+  readonly isStuck?: boolean;
   /** The events that the report quotes anyway. */
   readonly told: readonly TraceEvent[];
 }
@@ -33,11 +35,15 @@ interface Quote {
   readonly text: string;
   /** From the moment of the scene, or from the host's next start. */
   readonly distance: number;
+  /** Whether a stuck host has printed it in the last seconds of the run. */
+  readonly isOfEnd: boolean;
   count: number;
 }
 
 /** A scene reaches so far around a moment, and beyond the next start. */
 export const NEAR_MS = 1000;
+/** An election or a retry usually repeats within this time. */
+const END_MS = 5000;
 /** These bound the memory for a talkative store. */
 const [MAX_KINDS, MAX_KEPT_LINES, MAX_READ_LENGTH] = [2000, 50_000, 4000];
 const MAX_QUOTE_LENGTH = 160;
@@ -49,6 +55,7 @@ const ROUTINE_FIELD = /^(?:t|ts|time|timestamp|level|logger|caller|pid|hostname|
 /**
  * Returns one line of each kind for each host, in the order of time. Errors get up to half of a host's room. The rest
  * goes to the lines nearest to the moment, and last to those that the first start, another host or the report has word for word.
+ * Stuck hosts first get up to half of the room for their last lines.
  * @param room the lines of the scene's host; each other host gets half as many
  */
 export function quoteOutput(run: WatchedRun, scene: Scene, room: number): readonly string[] {
@@ -64,8 +71,13 @@ export function quoteOutput(run: WatchedRun, scene: Scene, room: number): readon
     // A start ends with what it has recovered, so of one millisecond the later lines come first.
     own.reverse().sort((a, b) => Number(isKnown(a)) - Number(isKnown(b)) || a.distance - b.distance);
     const errors = own.filter((one) => reportsTrouble(one.text) && !isKnown(one)).slice(0, count / 2);
-    chosen.push(...[...new Set([...errors, ...own])].slice(0, count));
+    const last = own
+      .filter(({ isOfEnd }) => isOfEnd)
+      .sort((a, b) => b.tick - a.tick)
+      .slice(0, count / 2);
+    chosen.push(...[...new Set([...last, ...errors, ...own])].slice(0, count));
   }
+  if (quotes.length === 0) return describeSilence(run, scene.host);
   const width = Math.max(...chosen.map(({ tick }) => `${tick}`.length));
   const restCount = quotes.length - chosen.length;
   return [
@@ -82,15 +94,33 @@ export function quoteOutput(run: WatchedRun, scene: Scene, room: number): readon
   ];
 }
 
+/** Most runtimes hold back what they print into a pipe, and a crash then loses it. */
+function describeSilence({ scenario, events }: WatchedRun, host: number | undefined): readonly string[] {
+  const hosts = listServerHosts(scenario).filter(
+    (one) => one === (host ?? one) && scenario.hosts[one - 1]?.process?.command !== undefined,
+  );
+  const hasPrinted = events.some(
+    (event) =>
+      event.kind === 'noted' &&
+      event.note.kind === 'said' &&
+      hosts.includes(hostNumber(event.node, scenario.hosts.length)),
+  );
+  if (hosts.length === 0 || hasPrinted) return [];
+  return [
+    `(${createWording(scenario).names(hosts)} printed nothing; if the program should have, it may buffer its output)`,
+  ];
+}
+
 function collectQuotes(
   run: WatchedRun,
-  { fromTick, tick: moment, toTick, told }: Scene,
+  { fromTick, tick: moment, toTick, told, isStuck }: Scene,
 ): { quotes: Quote[]; banner: Set<string> } {
   const servers = listServerHosts(run.scenario);
   const restarts = listPeriods(run).filter((period) => isStop(period) && (period.to?.tick ?? 0) >= moment);
   const starts = new Map(restarts.toReversed().map(({ hosts, to }) => [hosts[0], to?.tick]));
   const [kinds, banner] = [new Map<string, Quote>(), new Set<string>()];
   const kindCounts = new Map<string, number>();
+  const endFromTick = isStuck ? (run.events.at(-1)?.tick ?? 0) - END_MS : Infinity;
   let isStarting = true;
   for (const event of run.events) {
     isStarting &&= event.kind !== 'requested' && event.kind !== 'called';
@@ -100,19 +130,21 @@ function collectQuotes(
       banner.add(readLine(event.note.text));
     const sinceStart = tick - (starts.get(host) ?? Infinity);
     const isOfStart = sinceStart >= 0 && sinceStart <= NEAR_MS;
-    if (isStarting || !servers.includes(host) || (!isOfStart && (tick < fromTick || tick > toTick))) continue;
+    const isOfEnd = tick >= endFromTick && tick > moment + NEAR_MS;
+    const isOfScene = isOfStart || isOfEnd || (fromTick <= tick && tick <= toTick);
+    if (isStarting || !servers.includes(host) || !isOfScene) continue;
     const text = readLine(event.note.text);
     const distance = Math.min(Math.abs(tick - moment), isOfStart ? sinceStart : Infinity);
-    const kind = `${host} ${maskVaryingWords(text)}`;
+    const kind = `${host} ${isOfEnd} ${maskVaryingWords(text)}`;
     const known = kinds.get(kind);
     // Routine lines must not use up the room of errors, of a start, or of another host.
-    const group = `${host} ${isOfStart} ${reportsTrouble(text)}`;
+    const group = `${host} ${isOfStart} ${isOfEnd} ${reportsTrouble(text)}`;
     if (!known) kindCounts.set(group, (kindCounts.get(group) ?? 0) + 1);
-    if (known && known.distance <= distance) known.count += 1;
+    if (known && known.distance <= distance && !isOfEnd) known.count += 1;
     else if (/\w/.test(text) && (known || (kindCounts.get(group) ?? 0) <= MAX_KINDS)) {
       // Lines of one millisecond keep their order.
       kinds.delete(kind);
-      kinds.set(kind, { host, tick, text, distance, count: (known?.count ?? 0) + 1 });
+      kinds.set(kind, { host, tick, text, distance, isOfEnd, count: (known?.count ?? 0) + 1 });
     }
   }
   return { quotes: [...kinds.values()], banner };

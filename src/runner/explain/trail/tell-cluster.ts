@@ -2,7 +2,7 @@
 
 import { must } from '../../../base/lib/assert.ts';
 import { toPlainText } from '../../../base/lib/terminal-codes.ts';
-import { formatCount, joinWithAnd, joinWithOr } from '../../../base/lib/words.ts';
+import { formatCount, joinWithOr } from '../../../base/lib/words.ts';
 import { getReadValue } from '../../../check/trace/trace-index.ts';
 import type { TraceWitness } from '../../../check/trace/witness.ts';
 import { listTargetHosts, type Scenario } from '../../../sim/scenario/scenario.ts';
@@ -21,7 +21,7 @@ import { findDisagreement } from './disagreement.ts';
 import { findReplyStop } from './follow-messages.ts';
 import { joinPeriods, listPeriods, type Period } from './periods.ts';
 import type { Place, WatchedRun } from './sighting.ts';
-import { isRemoval, listLasting } from './sighting.ts';
+import { isRemoval } from './sighting.ts';
 import { tellConclusion, withRolesOf } from './tell-disagreement.ts';
 import { tellFault } from './tell-fault.ts';
 import { type DraftStory, tellOutage } from './tell-outage.ts';
@@ -107,7 +107,7 @@ export function followFailure(run: WatchedRun, checker: string, witness: TraceWi
 function tellValue(run: WatchedRun, checker: string, witness: TraceWitness): DraftStory {
   const locate = (event: TraceEvent): Place => locateEvent(run, event);
   const followed = followFailure(run, checker, witness);
-  const { trail, lead } = followed;
+  const { trail } = followed;
   const from = locate(must(witness.events.find(({ kind }) => kind !== 'noted') ?? run.events[0], 'an event'));
   const to = locate(must(witness.events.at(-1) ?? run.events.at(-1), 'an event'));
   const ack = trail?.write.reply && locateAcknowledgement(run, trail.write.reply);
@@ -116,17 +116,8 @@ function tellValue(run: WatchedRun, checker: string, witness: TraceWitness): Dra
     ...tellWitness(run, witness, followed, locate),
     ...(trail === undefined ? [] : tellSightings(trail, run, ack, followed)),
     ...faults,
-    ...(lead && !lead.loss ? tellRestart(run, lead) : []),
   ];
   return { steps, faults };
-}
-
-function tellRestart({ scenario }: WatchedRun, { host, sightings, stop }: HostCopy): readonly RankedStep[] {
-  const earlier = sightings.filter(({ tick }) => tick <= (stop?.from.tick ?? 0));
-  const paths = listLasting(earlier).map(({ path }) => sanitize(path));
-  if (stop?.to === undefined || paths.length === 0) return [];
-  const text = `${createWording(scenario).name(host)} starts again; the value was last seen in its ${joinWithAnd(paths)}`;
-  return [{ ...stop.to, text, rank: 0, stops: [{ host, tick: stop.to.tick, isLead: true }] }];
 }
 
 function tellWitness(
@@ -143,7 +134,10 @@ function tellWitness(
       ...locate(event),
       text: sanitize(text),
       rank: 0,
-      stops: stop && stop.host === server ? [{ ...stop, role }] : [],
+      stops:
+        stop && stop.host === server
+          ? [{ ...stop, role, ...(role === 'read' && lead && { isLead: true }) }]
+          : [],
     };
   };
   const tellAcknowledgement = (followed: Trail, reply: RareEvent): RankedStep => {
@@ -203,8 +197,8 @@ function tellWitness(
       unseen.length === 0
         ? ''
         : `; the written value was not seen on ${joinWithOr(unseen.map(wording.name))}`;
-    // If the value was removed before, or was not loaded at a restart, the read only shows that.
-    const isSuspect = call === operations.at(-1)?.call && trail !== undefined && !lead;
+    // If the value was removed before, the read only shows that.
+    const isSuspect = call === operations.at(-1)?.call && trail !== undefined && !lead?.loss;
     steps.push(
       tell(
         reply ?? call,

@@ -27,7 +27,12 @@ const CALL_NAMES = {
   create: 'create',
 };
 
-export function tellFileCalls(crashes: readonly Crash[], { name, time }: Wording): readonly FileCallTable[] {
+/** @param lastCount how many of the last calls are shown, beside those around the first loss */
+export function tellFileCalls(
+  crashes: readonly Crash[],
+  { name, time }: Wording,
+  lastCount = LAST_ROWS,
+): readonly FileCallTable[] {
   return crashes.flatMap(({ host, period, calls, paths, otherLosses }) => {
     const isKill = period.condition === 'stopped';
     const all = joinWrites(calls);
@@ -36,7 +41,7 @@ export function tellFileCalls(crashes: readonly Crash[], { name, time }: Wording
     const lossIndex = all.findIndex((series) => series.some((call) => call === firstLoss));
     // What has survived just after the first loss often relies on the lost call.
     const shown = all.filter(
-      (_, index) => index >= all.length - LAST_ROWS || (firstLoss && Math.abs(index - lossIndex) <= 1),
+      (_, index) => index >= all.length - lastCount || (firstLoss && Math.abs(index - lossIndex) <= 1),
     );
     const rows = [
       ...otherLosses

@@ -6,7 +6,7 @@ import { groupBy } from '../../../check/collections.ts';
 import { shorten } from '../../../sim/trace/format/name.ts';
 import { getLabel } from '../../run/labels.ts';
 import { nameFailure } from './grid.ts';
-import type { StoreTable, TableFailure } from './report.ts';
+import type { EarlierSummary, StoreTable, TableFailure } from './report.ts';
 
 const MAX_QUOTE_LENGTH = 300;
 const MAX_NAMED_ROWS = 2;
@@ -15,6 +15,13 @@ const HEADINGS = {
   bug: 'Bugs',
   tolerated: 'Failures that are accepted or break no promise',
   limit: 'Limits of the design',
+};
+
+const SAVED_RUN_TEXTS = {
+  passed: 'the saved run passes now',
+  failed: 'the saved run fails again',
+  other: 'the saved run fails in another way',
+  undecided: 'the saved run is undecided',
 };
 
 /** A line that must not be wrapped. */
@@ -94,6 +101,8 @@ export function listCauses(table: StoreTable): readonly Cause[] {
 
 /** Says how an earlier cause has shown again. */
 export function describeReturn(failures: readonly TableFailure[]): string {
+  if (failures.some((one) => one.savedRunPasses))
+    return `${SAVED_RUN_TEXTS.passed}, but another run has the same symptom`;
   return failures.some((one) => one.savedFaultsFail)
     ? 'the saved faults fail again'
     : 'the same symptom in another run';
@@ -137,8 +146,13 @@ function shortenQuote(quote: string): string {
 export const UNSEEN_HEADING = 'Earlier causes';
 
 export function describeUnseen({ unseen }: StoreTable): readonly string[] {
-  return unseen.map(
-    ({ summary, runs }) =>
-      `${runs === 0 ? 'could not be checked' : `not seen in ${formatCount(runs, 'run')}`}: ${getLabel(summary)}`,
-  );
+  return unseen.map(describeEarlier);
+}
+
+export function describeEarlier({ summary, runs, savedRun }: EarlierSummary): string {
+  const search = runs > 0 && `not seen in ${formatCount(runs, 'run')}`;
+  const results = [savedRun && SAVED_RUN_TEXTS[savedRun.verdict], search].filter(Boolean);
+  const reason = savedRun && 'reason' in savedRun && getLabel(savedRun.reason);
+  const detail = reason ? `; in the saved run, ${reason}` : '';
+  return `${results.join('; ') || 'could not be checked'}: ${summary}${detail}`;
 }

@@ -7,9 +7,10 @@ import { type Caveat, mergeCaveats } from '../../../base/model/caveat.ts';
 import { version } from '../../../base/os/home.ts';
 import { maskSecrets } from '../../../base/os/secrets.ts';
 import type { NamedStore } from '../../open/stores.ts';
+import { getLabel } from '../../run/labels.ts';
 import type { Column } from '../../search/grade/checks.ts';
 import { COLUMNS, findPromise } from '../../search/grade/checks.ts';
-import type { EarlierCause } from '../../search/grade/earlier-cause.ts';
+import type { EarlierCause, SavedRunAnswer } from '../../search/grade/earlier-cause.ts';
 import type { StoreGrading } from '../../search/grade/grade-store.ts';
 import type { CellVerdict, Row, RowFailure } from '../../search/grade/row.ts';
 import type { CodeCoverage } from '../code-coverage.ts';
@@ -34,7 +35,7 @@ export interface StoreTable extends NamedStore {
   /** The model of registers that its scenario promises. */
   readonly promisedModel?: string | undefined;
   /** The causes of the previous grading that have not shown again, each with the runs that could have shown it. */
-  readonly unseen: readonly { readonly summary: string; readonly runs: number }[];
+  readonly unseen: readonly EarlierSummary[];
   /** The `sometimes` assertions that no run has reached. They prevent a pass. */
   readonly unreached: readonly string[];
   readonly remarks: readonly string[];
@@ -50,6 +51,13 @@ export interface StoreTable extends NamedStore {
   readonly adviceNotes: readonly string[];
   /** What the scenario would need, so that more of the failures break a promise. */
   readonly promisingLines: readonly string[];
+}
+
+export interface EarlierSummary {
+  readonly summary: string;
+  readonly runs: number;
+  /** What its saved run has shown with its saved baseline. */
+  readonly savedRun?: SavedRunAnswer;
 }
 
 export interface TableRow {
@@ -96,6 +104,8 @@ export interface TableFailure
   readonly seenBefore?: boolean | undefined;
   /** Whether the saved faults of that cause have failed again. Otherwise another bug may have the same symptom. */
   readonly savedFaultsFail?: boolean | undefined;
+  /** Set if the saved run of that cause has passed. */
+  readonly savedRunPasses?: true;
 }
 
 /** A store while it is being graded. */
@@ -150,7 +160,9 @@ function chooseVerdict(hasFailed: boolean, isOpen: boolean): StoreVerdict {
 function createTable(store: GradedStore, getNumber: (failure: RowFailure) => number): StoreTable {
   const { name, file, grading, swarm, error = grading?.obstacle, isFinished, earlier, notes = [] } = store;
   const { shownRows: rows = [], scenario, unreachedGoals: unreached = [], remarks = [] } = grading ?? {};
-  const seen = earlier?.flatMap((cause) => cause.seen);
+  const seen = earlier?.flatMap(({ seen, savedRun }) =>
+    seen.map((one) => ({ ...one, verdict: savedRun?.answer.verdict })),
+  );
   const failures = listInRows(store).map(({ failure, title, isPromised }): TableFailure => {
     const { column, checker, key, text, cause, command, steps, diagnosis } = failure;
     const alike = seen?.filter((one) => one.failure.diagnosis?.id === diagnosis?.id);
@@ -162,7 +174,8 @@ function createTable(store: GradedStore, getNumber: (failure: RowFailure) => num
       expected: scenario?.expectations.find((named) => named.checker === checker)?.wanted === 'broken',
       retried: failure.isRetried === true,
       seenBefore: alike && alike.length > 0,
-      savedFaultsFail: alike?.some((one) => one.hasSavedFaults),
+      savedFaultsFail: alike?.some((one) => one.hasSavedFaults || one.verdict === 'failed'),
+      ...(alike?.some((one) => one.verdict === 'passed') && { savedRunPasses: true }),
       ...{ column, checker, key, text, cause, file: failure.file, command, steps, diagnosis },
     };
   });
@@ -182,10 +195,7 @@ function createTable(store: GradedStore, getNumber: (failure: RowFailure) => num
     promisedModel: scenario && findPromise(scenario, 'register'),
     unseen: (earlier ?? [])
       .filter((cause) => cause.seen.length === 0)
-      .map(({ failures: [first], cleanRuns }) => ({
-        summary: first?.diagnosis?.summary ?? must(first, 'a finding').key,
-        runs: cleanRuns,
-      })),
+      .map((cause) => summarizeEarlier(cause, earlier ?? [])),
     unreached,
     remarks: [
       ...describeCrashPoints(rows, scenario?.baseline),
@@ -211,6 +221,22 @@ function createTable(store: GradedStore, getNumber: (failure: RowFailure) => num
         ? ['This leaves aside the failures of the earlier mixtures.']
         : []),
     ],
+  };
+}
+
+/** Two causes with one summary are told apart by their rows, or else by their keys, which name the service and the error. */
+export function summarizeEarlier(cause: EarlierCause, all: readonly EarlierCause[]): EarlierSummary {
+  const describe = ({ failures: [first] }: EarlierCause): readonly string[] => {
+    const { diagnosis, key, situation } = must(first, 'a finding');
+    const summary = getLabel(diagnosis?.summary ?? key);
+    return [summary, `${summary}, in "${situation}"`, `${summary} (${key})`];
+  };
+  const others = all.filter((other) => other !== cause).flatMap(describe);
+  const names = describe(cause);
+  return {
+    summary: names.find((name) => !others.includes(name)) ?? `${names[1]}`,
+    runs: cause.cleanRuns,
+    ...(cause.savedRun && { savedRun: cause.savedRun.answer }),
   };
 }
 

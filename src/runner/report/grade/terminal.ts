@@ -1,5 +1,6 @@
 /** The tables of `grade` for the terminal. */
 
+import { formatCount, joinWithAnd } from '../../../base/lib/words.ts';
 import { groupBy } from '../../../check/collections.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
 import { formatCaveats } from '../caveats.ts';
@@ -63,8 +64,9 @@ export function formatGradeReport(
   ];
 }
 
-function formatStore(table: StoreTable, files: readonly string[], paint: Paint): readonly string[] {
-  const { verdict, advice } = table;
+function formatStore(whole: StoreTable, files: readonly string[], paint: Paint): readonly string[] {
+  const { verdict, advice } = whole;
+  const { table, note } = verdict === 'failed' ? omitUnrun(whole) : { table: whole, note: [] };
   const causes = [...groupBy(listCauses(table), ({ heading }) => heading)].flatMap(([heading, alike]) => [
     `  ${heading}:`,
     ...alike.flatMap((cause) => formatCause(cause, paint)),
@@ -77,6 +79,7 @@ function formatStore(table: StoreTable, files: readonly string[], paint: Paint):
     ...untested.slice(0, MAX_UNTESTED),
     ...(untested.length > MAX_UNTESTED ? [`? the page has ${untested.length - MAX_UNTESTED} more`] : []),
     ...table.remarks,
+    ...note,
   ];
   const blocks = [
     [...formatGrid(grid, paint), ...notes.flatMap((text) => wrap(text)).map((line) => paint.faint(line))],
@@ -94,6 +97,20 @@ function formatStore(table: StoreTable, files: readonly string[], paint: Paint):
     formatCodeCoverage(table.codeCoverage),
   ];
   return blocks.flatMap((lines) => (lines.length === 0 ? [] : ['', ...lines]));
+}
+
+/** After a broken promise, what never ran would only distract from the bug. */
+function omitUnrun(whole: StoreTable): { readonly table: StoreTable; readonly note: readonly string[] } {
+  const rows = whole.rows.filter(({ runs }, index) => runs > 0 || index === 0);
+  const count = whole.rows.length - rows.length + (whole.leftOut?.length ?? 0);
+  const parts = [
+    ...(count > 0 ? [`${formatCount(count, 'row')} without a full run`] : []),
+    ...(whole.codeCoverage?.share ? ['the code coverage'] : []),
+  ];
+  return {
+    table: { ...whole, rows, leftOut: undefined, codeCoverage: undefined },
+    note: parts.length > 0 ? [`The page also has ${joinWithAnd(parts)}.`] : [],
+  };
 }
 
 /** The rows follow the title on its line, if they fit there. */

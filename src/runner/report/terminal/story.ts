@@ -1,6 +1,7 @@
 import { maskText, toOneLine } from '../../../base/os/secrets.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
 import type { Wording } from '../../../sim/trace/format/wording.ts';
+import type { StoryLine } from '../../explain/steps/line.ts';
 import type { Story } from '../../explain/story.ts';
 import type { Paint } from './paint.ts';
 import { formatTrafficStory } from './traffic-story.ts';
@@ -41,7 +42,7 @@ const EVIDENCE_TITLES = {
   exchange: 'The messages that still repeat at the end',
 } as const;
 
-export function formatEvidence({ evidence }: Story, paint: Paint): readonly string[] {
+export function formatEvidence({ evidence }: Pick<Story, 'evidence'>, paint: Paint): readonly string[] {
   return (['copies', 'output', 'exchange'] as const).flatMap((part) => {
     const lines = (evidence?.[part] ?? []).map((line) => HANGING_INDENT + line);
     return lines.length === 0 ? [] : ['', INDENT + paint.strong(`${EVIDENCE_TITLES[part]}:`), ...lines];
@@ -62,11 +63,18 @@ export function formatFileCalls(
   });
 }
 
-/** Formats the steps of an explanation as a numbered list with aligned ticks. */
-export function formatSteps(steps: Story['lines'], paint: Paint, wording: Wording): readonly string[] {
+/** Formats the steps of an explanation as a numbered list with aligned ticks. A step keeps its number if others are hidden. */
+export function formatSteps(
+  steps: Story['lines'],
+  paint: Paint,
+  wording: Wording,
+  isShown: (step: StoryLine, index: number) => boolean = () => true,
+): readonly string[] {
   const numberWidth = `${steps.length}`.length;
   const tickWidth = steps.reduce((max, { tick }) => Math.max(max, `${tick}`.length), 0);
-  return steps.flatMap(({ tick, text, weight }, index) => {
+  return steps.flatMap((step, index) => {
+    if (!isShown(step, index)) return [];
+    const { tick, text, weight } = step;
     const stepNumber = `${index + 1}`.padStart(numberWidth);
     const tickLabel = wording.time(`${tick}`.padStart(tickWidth));
     const prefix = `${INDENT}${stepNumber}. ${paint.faint(tickLabel)}  `;

@@ -16,6 +16,8 @@ export interface NearFinding {
   readonly record: FindingRecord;
   /** The finding before shrinking. Undefined if the scenario no longer allows its faults. */
   readonly scenario: Scenario | undefined;
+  /** Set if `grade` has cut it: the shorter run, and the file that has `scenario`. */
+  readonly cut?: { readonly scenario: Scenario; readonly wholeFile: string } | undefined;
   /** Set if its faults were aimed. */
   readonly tactics: Tactics | undefined;
   /** Set if a row of `grade` has found it. Returns the rounds of a new run of that row. */

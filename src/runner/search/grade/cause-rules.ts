@@ -12,9 +12,8 @@ export const SUMMARIES = {
   removed: 'an acknowledged write is lost: a file that holds it is truncated, replaced or deleted',
   unreplicated: 'a write is acknowledged before it is seen on a second host, and is then lost',
   unwritten: 'an acknowledged write is not seen in any file, and is lost when its hosts restart',
-  unrestored: 'an acknowledged write reaches a file, but is missing after a restart',
-  'change-lost':
-    'an acknowledged write reaches a file, but is missing after a power failure that loses another change',
+  unrestored: 'an acknowledged write is lost',
+  'change-lost': 'an acknowledged write is lost in a power failure that drops another change',
   stranded: 'an acknowledged write is missing, and a host that has it in a file does not start again',
   dropped: 'an acknowledged write is lost while its hosts keep running',
   undeleted: 'a deleted key comes back',

@@ -26,6 +26,14 @@ export function chooseSituations(all: readonly Situation[], names: readonly stri
   return all.filter((situation) => chosen.has(situation));
 }
 
+/** Whether `--rows` may include the promised row with this name. The rows themselves are known only after the baseline. */
+export function isChosenRow(name: string | undefined, names: readonly string[] | undefined): boolean {
+  return (
+    name !== undefined &&
+    (name === NO_FAULT || (names?.some((one) => [PROMISED, name].includes(one)) ?? true))
+  );
+}
+
 /** Says why none of the named rows with faults applies, if that is so. */
 export function findIdleChoice(all: readonly Situation[], names: readonly string[]): string | undefined {
   const named = all.filter(({ name }) => name !== NO_FAULT && names.includes(name));

@@ -21,20 +21,19 @@ import { beginReruns } from '../../shrink/reruns/tell-reruns.ts';
 import { formatKey, shortenKey } from '../accepted/failure-key.ts';
 import { type CauseId, type Evidence, nameCause, SUMMARIES, UNACKNOWLEDGED } from './cause-rules.ts';
 import { examineLoss } from './last-copy.ts';
-import type { Diagnosis, RecordedFailure } from './run-failure.ts';
+import { type Diagnosis, findRow, type RecordedFailure } from './run-failure.ts';
 
 const POWER_LOSSES: readonly CauseId[] = ['unsynced', 'partly-synced', 'file-lost', 'change-lost'];
 const MAX_STEPS = 5;
 const MAX_OTHER_FAULTS = 3;
 const QUOTED_LINES = 4;
 /** So many events take a few seconds. With fewer runs, a proof is seldom complete. */
-const [MAX_RERUN_EVENTS, MIN_RERUNS, MAX_RERUNS] = [60_000, 4, 10];
+const [MAX_RERUN_EVENTS, MIN_RERUNS, MAX_RERUNS] = [60_000, 3, 8];
 
-/** @param isPromised whether the failure is worth a few more runs */
-export function diagnose({ checker, key, run }: RecordedFailure, isPromised = false): Diagnosis {
-  const { outcome, scenario, events } = run;
-  const row =
-    outcome instanceof Error ? undefined : outcome.judged.rows.find((one) => one.checker === checker);
+/** @param seeksCures whether the failure is worth a few more runs */
+export function diagnose({ checker, key, run }: RecordedFailure, seeksCures = false): Diagnosis {
+  const { scenario, events } = run;
+  const row = findRow(run, checker);
   if (row?.witness === undefined) return { id: shortenKey(key), summary: 'an error ends the run' };
   const { witness } = row;
   const faults = listFaultPeriods(events, (node) => hostNumber(node, scenario.hosts.length));
@@ -48,9 +47,7 @@ export function diagnose({ checker, key, run }: RecordedFailure, isPromised = fa
   if (seenId === 'stranded')
     return { id: seenId, summary: SUMMARIES[seenId], belongsTo: identifyRecovery(run) };
   const story = isOfCluster(scenario, row) && !witness.isOfBaseline ? tellCluster(run, checker, witness) : [];
-  // The trail of an unsynced write shows by itself which loss matters.
-  const needsProof =
-    isPromised && story.length > 0 && !harm && !['unsynced', 'memory', 'register'].includes(`${seenId}`);
+  const needsProof = seeksCures && story.length > 0 && !harm && mayHaveCure(run, seenId);
   const cures = needsProof ? findCheapCures(run, checker, witness) : [];
   const facts = { ...seen, hasCure: cures.length > 0 };
   const id = nameCause(checker, facts);
@@ -95,17 +92,27 @@ function chooseFaults(
   return main.length > 0 ? main.sort((a, b) => a.tick - b.tick) : all.slice(0, MAX_OTHER_FAULTS);
 }
 
+/** Whether a few reruns could prove a lost change. The trail of an unsynced write shows by itself which loss matters. */
+export function mayHaveCure(run: Observation, causeId: string | undefined): boolean {
+  return (
+    !['unsynced', 'memory', 'register'].includes(`${causeId}`) &&
+    countCheapReruns(run) >= MIN_RERUNS &&
+    run.disks.some((event) => event.kind === 'power-failure' && event.dropped.length > 0)
+  );
+}
+
 /** The budget counts events instead of time, so that the report does not depend on the machine. `explain` has no such limit. */
+function countCheapReruns({ events, disks }: Observation): number {
+  return Math.min(MAX_RERUNS, MAX_RERUN_EVENTS / (events.length + disks.length));
+}
+
 function findCheapCures(run: Observation, checker: string, witness: TraceWitness): readonly Cure[] {
-  let runsLeft = Math.min(MAX_RERUNS, MAX_RERUN_EVENTS / (run.events.length + run.disks.length));
-  const hasLoss = run.disks.some((event) => event.kind === 'power-failure' && event.dropped.length > 0);
-  if (!hasLoss || runsLeft < MIN_RERUNS) return [];
+  let runsLeft = countCheapReruns(run);
   return beginReruns(run, checker, witness, () => --runsLeft >= 0)?.findCures() ?? [];
 }
 
 function identifyRecovery(run: Observation): string | undefined {
-  const { rows = [] } = run.outcome instanceof Error ? {} : run.outcome.judged;
-  const row = rows.find(({ checker }) => checker === 'recovery');
+  const row = findRow(run, 'recovery');
   return row?.witness && identifyByKey(run, row);
 }
 

@@ -26,6 +26,17 @@ export interface DueRun {
   readonly saved?: SavedFaults | undefined;
 }
 
+/** A saved run that was played on today's scenario, before the baseline. */
+export interface SavedRun {
+  readonly grade: RunGrade;
+  readonly failures: readonly RunFailure[];
+}
+
+/** `other`: it breaks a promise, but not by this cause. */
+export type SavedRunAnswer =
+  | { readonly verdict: 'passed' | 'failed' }
+  | { readonly verdict: 'other' | 'undecided'; readonly reason: string };
+
 /** A cause that only mixed or aimed faults have shown is rarer, so it gets more runs. */
 const RUNS = { planned: 4, mixed: 16, unpromised: 2 };
 
@@ -50,6 +61,8 @@ export class EarlierCause {
     readonly failure: RowFailure;
     readonly hasSavedFaults?: boolean | undefined;
   }[] = [];
+  /** What its saved run has shown, and the failure whose file has that run. */
+  savedRun: { readonly earlier: EarlierFailure; readonly answer: SavedRunAnswer } | undefined;
   readonly #runs: (DueRun & { readonly isClean: boolean })[] = [];
 
   constructor(failures: readonly EarlierFailure[]) {
@@ -106,15 +119,46 @@ export class EarlierCause {
     return saved && (row.situation.isExtra || saved.begunCount <= row.begunCount) ? { row, saved } : { row };
   }
 
+  addSavedRun(earlier: EarlierFailure, { grade, failures }: SavedRun): void {
+    const broken = failures.filter(({ breaksPromise }) => breaksPromise);
+    const reason = grade.missedFault ?? findDoubt(earlier.checker, grade);
+    const [other] = broken;
+    let answer: SavedRunAnswer =
+      reason !== undefined ? { verdict: 'undecided', reason } : { verdict: 'passed' };
+    if (other) answer = { verdict: 'other', reason: other.diagnosis?.summary ?? other.key };
+    if (broken.some((now) => hasSameCause(earlier, now))) answer = { verdict: 'failed' };
+    this.savedRun = { earlier, answer };
+  }
+
+  /** A saved run that has passed need not be played again, and counts as the first run with those faults. */
+  countSavedRun(): void {
+    const { row, saved } = this.#mainPlaces.find(({ earlier }) => earlier === this.savedRun?.earlier) ?? {};
+    if (!row || !saved || this.savedRun?.answer.verdict !== 'passed') return;
+    saved.begunCount = 1;
+    this.#runs.push({ row, saved, isClean: true });
+  }
+
   /** A run counts for all causes of its row. Mixed faults have too little in common for that. */
   addRun({ row, saved }: DueRun, grade: RunGrade): void {
     const place = this.#mainPlaces.find(
       (one) => one.row === row && (row.situation.plan || !saved || one.saved === saved),
     );
-    if (place === undefined) return;
-    const open = [...grade.failed, ...grade.idle, ...Object.keys(grade.reasons)];
-    const isDecided = ![place.earlier.checker, ...PRECONDITIONS].some((checker) => open.includes(checker));
-    const hasTested = Boolean(grade.tested?.writesReadBack) && !findDiskGap(row.situation, [grade]);
-    this.#runs.push({ row, saved, isClean: isDecided && hasTested });
+    // A cut run has only the faults that its own broken promises need.
+    const isCut = saved?.near.cut && saved.begunCount === 1;
+    if (place === undefined || (isCut && !(place.saved === saved && place.earlier.promised))) return;
+    const isClean =
+      findDoubt(place.earlier.checker, grade) === undefined && !findDiskGap(row.situation, [grade]);
+    this.#runs.push({ row, saved, isClean });
   }
+}
+
+/** Says why a run does not show that a checker has passed. */
+function findDoubt(checker: string, { failed, idle, reasons, tested }: RunGrade): string | undefined {
+  const open = [checker, ...PRECONDITIONS].find(
+    (one) => [...failed, ...idle].includes(one) || one in reasons,
+  );
+  if (open === undefined) return tested?.writesReadBack ? undefined : 'no write could be read back';
+  return (
+    reasons[open] ?? `the checker ${open} ${idle.includes(open) ? 'had nothing to check' : 'has failed'}`
+  );
 }

@@ -258,14 +258,16 @@ export class StoreGrading {
         choice,
         trial: result.played ?? trial,
         known: row?.marks ?? [],
+        isPromised: situation.isPromised,
       };
-      const { failures = [], grade = result.tally } = isNew ? await grader.runRow(task) : {};
+      const { failures = [], grade = result.tally, cutTask } = isNew ? await grader.runRow(task) : {};
       row ??= this.#addRow(situation);
       const isRepeated = result.failures.every(({ checker }) => grade.failed.includes(checker));
       this.#runner.addResult(
         { row },
         {
           failures,
+          cutTask,
           grade: isRepeated ? grade : { ...grade, reasons: { tracer: `a failure did not repeat: ${keys}` } },
         },
       );
@@ -281,7 +283,7 @@ export class StoreGrading {
         signal,
       },
       { ...this.#limits, kinds: choice.kinds },
-    );
+    ).finally(() => this.#runner.cutFindings());
     if (row === undefined && !fillsTable && budget.isSpent) this.remarks.push(NO_TIME);
     if (rounds?.aimedRuns && points.planned === 0) this.remarks.push(NO_MOMENT);
   }

@@ -3,6 +3,7 @@
 import type { Budget } from '../../../base/os/budget.ts';
 import type { RoundChoice } from '../../../sim/nemesis/plan/expand.ts';
 import type { Expectation } from '../../../sim/scenario/expectation.ts';
+import type { Symptom } from '../../shrink/reruns/cut-run.ts';
 import type { AcceptedKeys } from '../accepted/accepted-keys.ts';
 import type { Trial } from '../explore/trial.ts';
 import type { EarlierCause } from './earlier-cause.ts';
@@ -19,6 +20,8 @@ export interface RowTask {
   readonly isRetry?: boolean;
   /** Whether the scenario promises its faults. */
   readonly isPromised?: boolean;
+  /** Set if its faults are those of a cut run: the file with the whole run. */
+  readonly wholeFile?: string | undefined;
   /** These need not be saved again. */
   readonly known: readonly FailureMark[];
 }
@@ -28,11 +31,28 @@ export interface RowResult {
   readonly failures: readonly SavedFailure[];
   /** Set if the run has repeated the very faults of an earlier finding. */
   readonly hasSavedFaults?: boolean;
+  /** Set if it has broken a promise, and a shorter run may do so too. */
+  readonly cutTask?: CutTask | undefined;
+}
+
+/** All that a worker needs to cut a finding that another one may have made. */
+export interface CutTask {
+  readonly file: string;
+  /** It repeats the whole run. */
+  readonly row: RowTask;
+  readonly suspectTick: number;
+  /** The failures in that file. */
+  readonly failures: readonly (Symptom & { readonly key: string; readonly causeId: string })[];
+  readonly mayHaveCure: boolean;
 }
 
 /** Does one task at a time. */
 export interface Grader {
   runRow(task: RowTask): Promise<RowResult>;
+  /** Returns the failures of the shorter run, which then takes the place of the whole one. */
+  cutFinding(task: CutTask): Promise<readonly SavedFailure[]>;
+  /** Whether `--fail-fast` has stopped it amid a run. */
+  readonly isClosed?: boolean;
   runTrial(trial: Trial, choice: RoundChoice, expectations: readonly Expectation[]): Promise<AimedResult>;
 }
 
@@ -47,9 +67,11 @@ export interface GradingOptions {
   /** Whether even the rows that nobody has promised get their first run when the time is over. */
   readonly fillsTable: boolean;
   readonly signal: AbortSignal | undefined;
+  /** Unlike `signal`, this does not abort at `--fail-fast`, and so lets the finding be cut. */
+  readonly interruption?: AbortSignal | undefined;
   readonly accepted: AcceptedKeys;
   readonly earlier: readonly EarlierCause[];
-  readonly onBegin?: ((row: Row, work: 'own' | 'saved') => void) | undefined;
+  readonly onBegin?: ((row: Row, work: 'own' | 'saved' | 'cut') => void) | undefined;
   readonly onRun: (row: Row) => void;
   readonly onPromisedDone?: (() => void) | undefined;
 }

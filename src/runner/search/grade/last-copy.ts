@@ -44,7 +44,7 @@ export function examineLoss(run: WatchedRun, witness: TraceWitness, stops: reado
   const copies = listCopies(run, trail);
   const lead = findLead(copies);
   const files = lead && examineFiles(fate, lead, copies, ackIndex);
-  return { fate, files, step: lead && formatLead(run, trail, lead), removalTick: lead?.loss?.tick };
+  return { fate, files, step: lead && formatLead(run, trail, lead, witness), removalTick: lead?.loss?.tick };
 }
 
 function listHosts(sightings: readonly Sighting[], ...kinds: readonly Sighting['kind'][]): readonly number[] {
@@ -108,12 +108,16 @@ function tellEarlyMiss(
 function formatLead(
   { scenario }: WatchedRun,
   { write: { call, reply } }: Trail,
-  { host, loss, stop }: HostCopy,
+  { host, loss }: HostCopy,
+  { events }: TraceWitness,
 ): string {
-  const { name, time } = createWording(scenario);
+  const { name, names, time } = createWording(scenario);
   const server = findServer(reply);
   const write = `${call.kind === 'requested' ? `the write to ${call.operation.key}` : 'a write'} is acknowledged${server ? ` by ${name(server)}` : ''} at ${time(reply?.tick ?? call.tick)}`;
-  return loss
-    ? `${write}; ${name(host)} loses its copy at ${time(loss.tick)}`
-    : `${write}; it was last seen in the files of ${name(host)}, which stops at ${time(stop?.from.tick ?? 0)}`;
+  if (loss) return `${write}; ${name(host)} loses its copy at ${time(loss.tick)}`;
+  // That a host has the value in a file says nothing about who is to blame.
+  const reads = events.filter((event) => event.kind === 'replied' && event !== reply);
+  const readers = [...new Set(reads.flatMap((read) => findServer(read) ?? []))].sort((a, b) => a - b);
+  const where = readers.length > 0 ? ` at ${names(readers)}` : '';
+  return `${write}; at ${time(events.at(-1)?.tick ?? 0)} a read${where} misses it`;
 }

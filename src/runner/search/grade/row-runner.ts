@@ -6,15 +6,22 @@ import { runInOrder } from '../../../base/os/run-in-order.ts';
 import { shareCrashPoints } from '../../../sim/nemesis/tried-points.ts';
 import { planNearTrial } from '../explore/near.ts';
 import { type DueRun, hasSameCause } from './earlier-cause.ts';
-import type { Grader, GradingOptions, RowResult, RowTask } from './grader.ts';
-import type { Row } from './row.ts';
+import type { CutTask, Grader, GradingOptions, RowResult, RowTask } from './grader.ts';
+import type { Row, RowFailure, SavedFailure } from './row.ts';
 import { planRun } from './situations.ts';
 import { Standbys } from './standbys.ts';
+
+interface DueCut {
+  readonly row: Row;
+  readonly task: CutTask;
+  readonly failures: readonly RowFailure[];
+}
 
 export class RowRunner {
   readonly #rows: readonly Row[];
   readonly #options: GradingOptions;
   readonly #standbys = new Standbys();
+  readonly #dueCuts: DueCut[] = [];
 
   constructor(rows: readonly Row[], options: GradingOptions) {
     [this.#rows, this.#options] = [rows, options];
@@ -49,18 +56,44 @@ export class RowRunner {
     // Any sooner, what a row learns from the others would depend on the number of workers.
     const shared = shareCrashPoints(this.#rows.flatMap(({ crashPoints }) => crashPoints));
     for (const row of this.#rows) row.sharedPoints = shared;
+    await this.cutFindings();
+  }
+
+  /** Replaces the evidence of the broken promises so far, which are already announced, by that of their cut runs. */
+  async cutFindings(): Promise<void> {
+    const { graders, interruption, onBegin, onRun } = this.#options;
+    const cut = (grader: Grader, { row, task }: DueCut): Promise<readonly SavedFailure[]> => {
+      onBegin?.(row, 'cut');
+      return grader.cutFinding(task);
+    };
+    await runInOrder(this.#dueCuts.splice(0), {
+      workers: graders.flatMap((grader) => (grader.isClosed ? [] : (due: DueCut) => cut(grader, due))),
+      shouldStop: () => false,
+      signal: interruption,
+      onResult: ({ row, failures }, shorter) => {
+        for (const failure of failures)
+          Object.assign(
+            failure,
+            shorter.find(({ key }) => key === failure.key),
+          );
+        onRun(row);
+      },
+    });
   }
 
   #beginRun({ row, saved }: DueRun): Omit<RowTask, 'known'> {
     const { firstSeed } = this.#options;
     if (saved) {
-      const trial = planNearTrial({ ...saved.near, planRow: undefined }, firstSeed, saved.begunCount++);
+      const cut = saved.begunCount === 0 ? saved.near.cut : undefined;
+      const near = { ...saved.near, scenario: cut?.scenario ?? saved.near.scenario, planRow: undefined };
+      const trial = planNearTrial(near, firstSeed, saved.begunCount++);
       return {
         name: must(saved.near.record.row, 'a row'),
         seed: trial.seed,
         choice: undefined,
         trial,
         isRetry: true,
+        wholeFile: cut?.wholeFile,
       };
     }
     const { situation, needsShortRun: isShort } = row;
@@ -75,7 +108,7 @@ export class RowRunner {
     };
   }
 
-  addResult({ row, saved }: DueRun, { grade, failures, hasSavedFaults }: RowResult): void {
+  addResult({ row, saved }: DueRun, { grade, failures, hasSavedFaults, cutTask }: RowResult): void {
     const { earlier, accepted, onRun } = this.#options;
     const found = failures.map((one) => {
       const causes = earlier.filter((cause) => cause.failures.some((old) => hasSameCause(old, one)));
@@ -84,6 +117,8 @@ export class RowRunner {
       for (const { seen } of causes) seen.push({ row, failure, hasSavedFaults });
       return failure;
     });
+    const listed = found.filter((one) => one.file === cutTask?.file && row.failures.includes(one));
+    if (cutTask && listed.length > 0) this.#dueCuts.push({ row, task: cutTask, failures: listed });
     if (row.shortRun === 'running') row.addShortRun(grade, found);
     else {
       if (saved) row.repeats.push(grade);

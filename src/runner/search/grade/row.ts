@@ -68,6 +68,8 @@ export class Row {
   /** How many of its runs have been handed to a worker. */
   begunCount = 0;
   shortRun: 'due' | 'running' | 'over' = 'due';
+  /** Such a run is not among `runs`. */
+  hasPassedShortRun = false;
   /** The crash points that all rows had seen after the last pass, without their tries. */
   sharedPoints: readonly CrashPoint[] = [];
   readonly #scenario: Scenario;
@@ -208,7 +210,8 @@ export class Row {
   /** The whole first run has the same restarts, so a pass adds nothing. After a loss, that run is left out. */
   addShortRun(grade: RunGrade, failures: readonly RowFailure[]): void {
     this.shortRun = 'over';
-    if (failures.length > 0 || Object.keys(grade.reasons).length > 0) this.addRun(grade);
+    this.hasPassedShortRun = failures.length === 0 && Object.keys(grade.reasons).length === 0;
+    if (!this.hasPassedShortRun) this.addRun(grade);
     if (failures.some((one) => spoilsRow(one) && one.breaksPromise && !one.isAccepted)) this.begunCount = 1;
   }
 
@@ -277,6 +280,8 @@ export class Row {
 
   #findReason(isOwn: (checker: string) => boolean, decided: readonly string[]): string | undefined {
     if (this.situation.isExtra && this.repeats.length > 0) return undefined;
+    if (this.runs.length === 0 && this.hasPassedShortRun)
+      return 'it has had only a short run without crash points';
     if (this.runs.length === 0) return `it has had no run${this.repeats.length > 0 ? ' of its own' : ''}`;
     const [, reason] =
       this.runs

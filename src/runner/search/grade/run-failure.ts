@@ -83,6 +83,10 @@ export function describeFailure(
   };
 }
 
+export function findRow({ outcome }: Observation, checker: string): JudgedRow | undefined {
+  return outcome instanceof Error ? undefined : outcome.judged.rows.find((row) => row.checker === checker);
+}
+
 /** A read that misses a lost write is no second failure, unless only the reads are promised. */
 export function withoutConsequences(
   readChecker: string,

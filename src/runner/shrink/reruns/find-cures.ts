@@ -1,14 +1,13 @@
 /**
- * Proves which lost change a failure depends on. A run repeats, so this ends it after the last fault that the failure
- * needs, and then lets one file survive one power failure. A rerun can take another course, and so pass by luck. It
- * therefore counts only if all crashes keep their points, and the latest power failure is tried first.
+ * Proves which lost change a failure depends on. A run repeats, so this lets one file survive one power failure. A rerun
+ * can take another course, and so pass by luck. It therefore counts only if all crashes keep their points, and if the
+ * failure does not depend on the exact time of a later crash. The latest power failure is tried first.
  */
 
-import { catchError } from '../../../base/lib/attempt.ts';
 import { joinWithAnd } from '../../../base/lib/words.ts';
 import { groupBy } from '../../../check/collections.ts';
 import type { TraceWitness } from '../../../check/trace/witness.ts';
-import { DEFAULT_RECOVERY_TICKS } from '../../../sim/scenario/rounds/failover.ts';
+import { withTick } from '../../../sim/scenario/faults/hosts/crash-point.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import {
   type DroppedFile,
@@ -17,17 +16,14 @@ import {
   type Rescue,
 } from '../../../sim/trace/disk-event.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
-import { hostNumber } from '../../../sim/world/node-ids.ts';
-import { TracerError } from '../../../systems/sandbox/tracer-error.ts';
 import { type Observation, watchRun } from '../../explain/observe-run.ts';
 import { type Crash, examineCrash, type FileCall, isLost } from '../../explain/trail/file-calls.ts';
-import { listPeriods } from '../../explain/trail/periods.ts';
+import { isStop, listPeriods } from '../../explain/trail/periods.ts';
 import { createWording } from '../../run/create-wording.ts';
 import type { JudgedRow } from '../../run/judge.ts';
 import { playRun, type RunRecord } from '../../run/judge-run.ts';
-import { runUntilFailure } from '../../run/run-until-failure.ts';
-import { CRASH_KINDS, findLastNeededFault } from '../crash-points.ts';
 import { ddmin, minimizeNumber } from '../ddmin.ts';
+import { attemptRerun, findFault, type Symptom, showsSymptom, toSymptom } from './cut-run.ts';
 
 /** The same loss on each host that has it, since one fix changes all hosts. */
 export type Loss = readonly (DroppedFile & { readonly host: number })[];
@@ -37,27 +33,23 @@ export interface Cure extends Rescue {
   readonly text: string;
 }
 
-/** A failing run uses all its time for recovery. So the search for its last fault allows less, and its result is confirmed. */
-const MAX_RECOVERY_FAILOVERS = 8;
+/** A prime number, so that a crash which is moved by it meets another phase of most timers. */
+export const SHIFT_TICKS = 53;
 const MAX_POWER_FAILURES = 12;
 /** Up to so many files are each tried alone, which finds every cure. Of more, one smallest set is found. */
 const MAX_SINGLE_FILES = 4;
 
 export class Reruns {
-  /** The shortest beginning of the run that is known to fail in the same way. */
-  run: Observation;
-  needsCrash = true;
-  /** The latest power failure at which a rescue has passed, but with other crashes afterwards. */
-  doubtfulTick: number | undefined;
+  readonly run: Observation;
+  /** The latest power failure at which a rescue has passed, although perhaps only because later crashes hit other moments. */
+  doubt: { readonly kind: 'points' | 'timing'; readonly tick: number } | undefined;
   isOutOfBudget = false;
-  #isCut = false;
-  readonly #checker: string;
-  readonly #witness: TraceWitness;
+  readonly #symptom: Symptom;
   readonly #mayRun: () => boolean;
 
   /** @param mayRun is asked before each run */
   constructor(run: Observation, checker: string, witness: TraceWitness, mayRun: () => boolean) {
-    [this.run, this.#checker, this.#witness, this.#mayRun] = [run, checker, witness, mayRun];
+    [this.run, this.#symptom, this.#mayRun] = [run, toSymptom(run.scenario, checker, witness), mayRun];
   }
 
   /** Whether a rerun shows that the check holds. An error, another failure and the end of the budget show nothing. */
@@ -66,42 +58,8 @@ export class Reruns {
   }
 
   #holds(run: RunRecord | undefined): boolean {
-    const own = listRows(run).filter(({ checker }) => checker === this.#checker);
+    const own = listRows(run).filter(({ checker }) => checker === this.#symptom.checker);
     return own.length > 0 && own.every(({ verdict, vacuous }) => verdict === 'holds' && !vacuous);
-  }
-
-  #failsAlike(run: RunRecord | undefined): boolean {
-    const toHost = (node = 1): number => hostNumber(node, this.run.scenario.hosts.length);
-    const { kind, cause, node, lostCount, events } = this.#witness;
-    // Another write may be lost to another bug, and servers may die for several reasons in one run. Of the hosts that
-    // stay down, a witness names only the first, so one that names a later host shows that this one has started.
-    return listRows(run).some(
-      ({ checker, witness }) =>
-        checker === this.#checker &&
-        witness?.kind === kind &&
-        (!lostCount || witness.events[0]?.tick === events[0]?.tick) &&
-        (checker === 'no-panic' ? `${witness.cause}` === `${cause}` : toHost(witness.node) <= toHost(node)),
-    );
-  }
-
-  /** @param suspectTick when the harm was probably done, as the scenario counts */
-  cutLaterFaults(suspectTick: number): void {
-    const { scenario } = this.run;
-    if (!scenario.acts.some(({ kind }) => CRASH_KINDS.includes(kind))) return;
-    const recoveryTicks = Math.min(
-      scenario.recoveryTicks ?? DEFAULT_RECOVERY_TICKS,
-      MAX_RECOVERY_FAILOVERS * (scenario.roundLimits?.failoverTicks ?? Infinity),
-    );
-    let shortest = scenario;
-    const fails = (candidate: Scenario): boolean => {
-      const hasFailed = this.#failsAlike(this.#rerun(() => playRun({ ...candidate, recoveryTicks })));
-      if (hasFailed) shortest = candidate;
-      return hasFailed;
-    };
-    const fault = findLastNeededFault(scenario, fails, suspectTick);
-    const run = shortest === scenario ? this.run : this.#rerun(() => watchRun(shortest));
-    if (run && !this.isOutOfBudget && this.#failsAlike(run))
-      [this.run, this.needsCrash, this.#isCut] = [run, fault !== undefined, run !== this.run];
   }
 
   /** Returns the cures at the latest power failure that has any. One that only finishes the last writes yields to others. */
@@ -109,15 +67,35 @@ export class Reruns {
     const failures = this.run.disks
       .filter((event) => event.kind === 'power-failure')
       .flatMap(({ tick, host, dropped }) => dropped.map((file) => ({ ...file, tick, host })))
-      .filter(({ path }) => this.needsCrash && !isRuntimeFile(path));
+      .filter(({ path }) => !isRuntimeFile(path));
     for (const [tick, files] of [...groupBy(failures, (file) => file.tick)]
       .slice(-MAX_POWER_FAILURES)
       .reverse()) {
       const cures = this.#findCuresAt(tick, joinHosts(files));
       const fixable = cures.filter((cure) => !isUnfinished(this.run, cure));
-      if (cures.length > 0) return fixable.length > 0 ? fixable : cures;
+      if (cures.length === 0) continue;
+      if (this.#mayBeLuck(tick)) return [];
+      return fixable.length > 0 ? fixable : cures;
     }
     return [];
+  }
+
+  /**
+   * A file that survives may only move some work away from a later crash at a fixed time. That is ruled out if the run
+   * still fails when this crash moves instead.
+   */
+  #mayBeLuck(cureTick: number): boolean {
+    const { scenario } = this.run;
+    const [crash] = listPeriods(this.run)
+      .filter((period) => isStop(period) && !period.halt && period.from.tick > cureTick)
+      .flatMap((period) => findFault(this.run, period) ?? [])
+      .filter(({ kind }) => kind !== 'crash-at');
+    if (crash === undefined) return false;
+    const rerun = this.#rerun(() => playRun(delayFrom(scenario, crash.at)));
+    if (listRows(rerun).some(({ checker, witness }) => witness && checker === this.#symptom.checker))
+      return false;
+    if (!this.isOutOfBudget) this.doubt = { kind: 'timing', tick: cureTick };
+    return true;
   }
 
   #findCuresAt(tick: number, losses: readonly Loss[]): readonly Cure[] {
@@ -166,31 +144,29 @@ export class Reruns {
       watchRun(scenario, ({ kind }) => kind === 'crash-point-reached', { rescue }),
     );
     if (rerun === undefined) return undefined;
-    if (this.#failsAlike(rerun)) return 'fails';
     const rows = listRows(rerun);
-    const hadPassed = listRows(this.run).flatMap(({ checker, verdict }) =>
-      verdict === 'holds' ? checker : [],
+    if (rows.some((row) => showsSymptom(scenario, row, this.#symptom))) return 'fails';
+    // Some checkers have a row only when they fail.
+    const wasOpen = listRows(this.run).flatMap(({ checker, verdict }) =>
+      verdict === 'holds' ? [] : checker,
     );
     const isCured =
       this.#holds(rerun) &&
-      rows.every(({ checker, verdict }) => verdict !== 'broken' || !hadPassed.includes(checker));
+      rows.every(({ checker, verdict }) => verdict !== 'broken' || wasOpen.includes(checker));
     const hasDiverged = listPoints(rerun) !== listPoints(this.run);
-    if (isCured && hasDiverged) this.doubtfulTick ??= tick;
+    if (isCured && hasDiverged) this.doubt ??= { kind: 'points', tick };
     if (!isCured || hasDiverged) return undefined;
     const { names, time } = createWording(scenario);
-    const subject = `${this.#isCut ? 'without the later faults, ' : ''}${rows.every(({ met }) => met) ? 'the run' : this.#checker}`;
+    const subject = rows.every(({ met }) => met) ? 'the run' : this.#symptom.checker;
     const where = `the power failure of ${names([...new Set(rescue.files.map(({ host }) => host))])} at ${time(tick)}`;
     const what = joinWithAnd(losses.flatMap((loss) => loss.slice(0, 1).map(formatDroppedFile)));
     const earlier = losses.some((loss) => getRank(loss) > 1) ? ', with the earlier changes of names' : '';
     return { ...rescue, text: sanitize(`${subject} passes if this survives ${where}: ${what}${earlier}`) };
   }
 
-  /** An error in a rerun must not cost the report of the run itself. */
   #rerun<Run>(play: () => Run): Run | undefined {
-    let run: Run | undefined;
     this.isOutOfBudget ||= !this.#mayRun();
-    if (!this.isOutOfBudget) catchError(TracerError, () => runUntilFailure(() => (run = play())));
-    return run;
+    return this.isOutOfBudget ? undefined : attemptRerun(play);
   }
 }
 
@@ -208,6 +184,16 @@ function isUnfinished(run: Observation, cure: Cure): boolean {
   const isOfLastWrites = ({ event }: FileCall): boolean =>
     event.kind === 'write' && paths.includes(event.path) && event.tick === calls.at(-1)?.event.tick;
   return period?.halt?.call === 'write' && first >= 0 && calls.slice(first).every(isOfLastWrites);
+}
+
+function delayFrom(scenario: Scenario, tick: number): Scenario {
+  const { acts, heal, endTick } = scenario;
+  return {
+    ...scenario,
+    acts: acts.map((act) => (act.at < tick ? act : withTick(act, act.at + SHIFT_TICKS))),
+    heal: heal && { ...heal, at: heal.at + SHIFT_TICKS },
+    endTick: endTick + SHIFT_TICKS,
+  };
 }
 
 function getRank(loss: Loss): number {

@@ -1,20 +1,20 @@
 /** Says what reruns of a failure have shown: which crashes it needs, and which lost change. */
 
+import { joinWithAnd } from '../../../base/lib/words.ts';
 import type { TraceWitness } from '../../../check/trace/witness.ts';
 import type { Act, CrashAtAct } from '../../../sim/scenario/act.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { Observation } from '../../explain/observe-run.ts';
-import { endsSetUp } from '../../explain/steps/describe-fault.ts';
-import type { Stop } from '../../explain/steps/line.ts';
-import { chooseCrashes } from '../../explain/trail/choose-crashes.ts';
+import type { Stop, StoryLine } from '../../explain/steps/line.ts';
 import { type Crash, isLost } from '../../explain/trail/file-calls.ts';
 import { findCall } from '../../explain/trail/follow-files.ts';
 import { formatPeriod, isStop, joinPeriods, listPeriods, type Period } from '../../explain/trail/periods.ts';
 import { tellFault } from '../../explain/trail/tell-fault.ts';
 import { createWording } from '../../run/create-wording.ts';
-import { groupActs, sortActs } from '../act-groups.ts';
+import { sortActs } from '../act-groups.ts';
 import { listFaults } from '../crash-points.ts';
-import { findCrash, Reruns } from './find-cures.ts';
+import { findFault } from './cut-run.ts';
+import { findCrash, Reruns, SHIFT_TICKS } from './find-cures.ts';
 
 export interface Proof {
   readonly lines: readonly string[];
@@ -22,6 +22,8 @@ export interface Proof {
   readonly crash: Crash | undefined;
   /** The first call whose change has to survive. */
   readonly stop: Stop | undefined;
+  /** The steps with the faults that the failure needs. */
+  readonly stepNumbers: readonly number[];
 }
 
 /** Returns undefined if no crash bears on the failure. */
@@ -31,18 +33,14 @@ export function beginReruns(
   witness: TraceWitness,
   mayRun: () => boolean,
 ): Reruns | undefined {
-  const stops = listPeriods(run).filter(isStop);
-  if (witness.isOfBaseline || !run.scenario.heal || !stops.some((stop) => findFault(run, stop)))
-    return undefined;
-  const reruns = new Reruns(run, checker, witness, mayRun);
-  const suspect =
-    chooseCrashes(run, checker, witness).at(-1)?.period ??
-    stops.find(({ from }) => from.tick >= (witness.events[0]?.tick ?? 0));
-  reruns.cutLaterFaults((suspect && findFault(run, suspect)?.[0]?.at) ?? 0);
-  return reruns;
+  const hasCrash = listPeriods(run).some((period) => isStop(period) && findFault(run, period));
+  return hasCrash && run.scenario.heal && !witness.isOfBaseline
+    ? new Reruns(run, checker, witness, mayRun)
+    : undefined;
 }
 
-export function tellReruns(reruns: Reruns): Proof {
+/** @param steps a fault among these is named by its number */
+export function tellReruns(reruns: Reruns, steps: readonly StoryLine[] = []): Proof {
   const cures = reruns.findCures();
   const { run } = reruns;
   const wording = createWording(run.scenario);
@@ -50,7 +48,9 @@ export function tellReruns(reruns: Reruns): Proof {
   const periods = joinPeriods(listPeriods(run)).filter((period) => findFault(run, period));
   // To name what a crash has lost would blame it, so only that of a cure has its losses.
   const tell = (period: Period): string =>
-    `${time(period.from.tick)}: ${period.from.tick === cures[0]?.tick ? tellFault(run, period, 0).text : formatPeriod(period, wording)}`;
+    `at ${time(period.from.tick)}: ${period.from.tick === cures[0]?.tick ? tellFault(run, period, 0).text : formatPeriod(period, wording)}`;
+  const findStep = ({ from }: Period): number =>
+    1 + steps.findIndex(({ isFault, eventIndex }) => isFault && eventIndex === from.eventIndex);
   const crash = cures[0] && findCrash(run, cures[0]);
   // A crash between a write and its loss may be needed too, such as the kill that has kept a process from syncing.
   const write = crash?.calls.find(
@@ -59,7 +59,7 @@ export function tellReruns(reruns: Reruns): Proof {
       [call.event.path, call.damage?.path].includes(crash.paths[0]) &&
       !(cures[0]?.isOfNames && call.event.kind === 'write'),
   )?.event;
-  const lastFault = reruns.needsCrash ? listFaults(run.scenario).at(-1) : undefined;
+  const lastFault = listFaults(run.scenario).at(-1);
   const isLast = (period: Period): boolean =>
     findFault(run, period)?.some((act) => lastFault?.includes(act)) === true;
   // A run that ends sooner also has fewer writes, so only a run of the same length shows that a fault is needed.
@@ -75,19 +75,18 @@ export function tellReruns(reruns: Reruns): Proof {
   const [last] = lastFault ?? [];
   const isOfPoint =
     last?.kind === 'crash-at' && needed.some(isLast) && reruns.passes(withoutPoint(run.scenario, last));
-  const hasLoss =
-    reruns.needsCrash && run.disks.some((one) => one.kind === 'power-failure' && one.dropped.length > 0);
-  const doubt = reruns.doubtfulTick
-    ? `a rerun that keeps changes lost at ${time(reruns.doubtfulTick)} does not fail, but its later crashes come at other points, so it proves nothing`
-    : hasLoss &&
-      !reruns.isOutOfBudget &&
-      'no lost change was shown to matter: no rerun that kept some has passed';
+  // A cure names its own power failure.
+  const numbers = needed
+    .filter(({ from }) => from.tick !== cures[0]?.tick)
+    .map(findStep)
+    .filter(Boolean);
   const lines = [
-    !reruns.needsCrash && 'the run also fails if it ends before its first crash',
-    ...needed.map((period) => `the failure needs the fault at ${tell(period)}`),
+    ...(cures.length > 0 ? cures.map(({ text }) => text) : [tellDoubt(reruns)]),
+    numbers.length > 0 &&
+      `the failure needs the ${numbers.length > 1 ? 'faults of steps' : 'fault of step'} ${joinWithAnd(numbers.map(String))}`,
+    ...needed.map((period) => !findStep(period) && `the failure needs the fault ${tell(period)}`),
     isOfPoint &&
       'the failure does not occur if the last crash comes at an ordinary moment instead of its point',
-    ...(cures.length > 0 ? cures.map(({ text }) => text) : [doubt]),
     reruns.isOutOfBudget && 'the reruns timed out; raise --time',
   ];
   const call = write && !('isMapped' in write && write.isMapped) ? findCall(write) : undefined;
@@ -95,22 +94,20 @@ export function tellReruns(reruns: Reruns): Proof {
     write &&
     call &&
     ({ host: write.host, tick: write.tick, call, role: 'change that has to survive' } as const);
-  return { lines: lines.flatMap((line) => line || []), crash, stop };
+  return { lines: lines.flatMap((line) => line || []), crash, stop, stepNumbers: needed.map(findStep) };
 }
 
-/** Returns the acts of the fault with which a period begins. A process that ends by itself has none. */
-function findFault(
-  { scenario, events }: Observation,
-  { halt, from, condition }: Period,
-): readonly Act[] | undefined {
-  const tick = from.tick - (events.find(endsSetUp)?.tick ?? 0);
-  return groupActs(scenario).find(([act]) =>
-    halt
-      ? act?.kind === 'crash-at' && act.at === halt.actTick
-      : act?.at === tick &&
-        condition !== 'leading' &&
-        !['request', 'burst', 'heal', 'crash-at'].includes(act.kind),
-  );
+function tellDoubt({ run, doubt, isOutOfBudget }: Reruns): string | false {
+  const hasLoss = run.disks.some((one) => one.kind === 'power-failure' && one.dropped.length > 0);
+  if (doubt === undefined)
+    return (
+      hasLoss && !isOutOfBudget && 'no lost change was shown to matter: no rerun that kept some has passed'
+    );
+  const reason =
+    doubt.kind === 'points'
+      ? 'its later crashes come at other points'
+      : `neither does one that only delays a later crash by ${SHIFT_TICKS} ms`;
+  return `a rerun that keeps changes lost at ${createWording(run.scenario).time(doubt.tick)} does not fail, but ${reason}, so it proves nothing`;
 }
 
 /** Lets the hosts go down just before the heal instead. */

@@ -72,15 +72,17 @@ test('if a power failure drops the first copy, no stack leads to the hosts that 
   );
 });
 
-test('if both synced copies survive, the loss of the third is no headline, and a restart is inspected', async (t) => {
+test('if both synced copies survive, the loss of the third is no headline, and no host is blamed', async (t) => {
   const store = formatCluster({ syncs: "me !== 'db3'", loads: false });
-  const { id, evidence, inspected } = await run(t, store, CRASH);
+  const { id, summary, decisiveStep, evidence, inspected } = await run(t, store, CRASH);
   t.is(id, 'unrestored');
   t.regex(
     evidence.copies.join('\n'),
     /^db3 +written to log, not synced +gone at .*\ndb1 and db2 +synced to log +last seen in log$/,
   );
-  t.regex(inspected.text, /^db1 starts again/);
+  t.is(summary, 'an acknowledged write is lost');
+  t.regex(decisiveStep, /acknowledged by db1 at \d+ ms; at \d+ ms a read at db1 misses it$/);
+  t.regex(inspected.text, /^a read of \w+ at db1 finds no value/);
 });
 
 test('a copy is not called gone if a power failure has undone its removal', async (t) => {
@@ -154,4 +156,22 @@ if (values.size > 0) {
   console.log('ERROR: the log is discarded'), values.clear();
 }`;
   t.regex((await run(t, store, KILL, 1)).evidence.output.join(), /ERROR: the log is discarded/);
+});
+
+test('the table says when a copy in memory is gone', async (t) => {
+  const store = formatCluster({ loads: false }).replace('fs.writeSync(log', "me === 'db3' || $&");
+  t.regex(
+    (await run(t, store)).evidence.copies.join('\n'),
+    /^db3 +received +not seen in a file; its memory is gone at 5\d\d ms$/m,
+  );
+});
+
+test('a stuck host is quoted at the end of the run too, although its first errors fill the room', async (t) => {
+  const store = `${LOG_STORE.replace('try {', "if (isStuck) return 'error'; $&")}
+const isStuck = values.size > 0;
+if (isStuck) for (const letter of 'abcdefgh') console.log('error in part ' + letter);
+if (isStuck) setTimeout(setInterval, 2500, () => console.log('waiting for term', performance.now() | 0), 300);`;
+  const rest = `timeFrom: ready\nheal: 1500\nfaults: [${KILL}]`;
+  const { evidence } = await runFailure(t, 'recovery', formatStoreScenario({ env: 'SYNC: on', rest }), store);
+  t.regex(evidence.output.join('\n'), /error in part .*waiting for term \d+ \(\d+ of this kind\)/s);
 });

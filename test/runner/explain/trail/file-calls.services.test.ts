@@ -49,7 +49,7 @@ test('the loss of an unfinished second copy is not blamed', async (t) => {
   const store = `${LOG_STORE} values.clear();
 if (!fs.statSync('log').size) setTimeout(() => fs.writeFileSync('next', fs.readFileSync('log')), 997);`;
   const { summary, evidence } = await run(t, store);
-  t.regex(summary, /reaches a file, but is missing/);
+  t.is(summary, 'an acknowledged write is lost');
   t.regex(evidence.copies[0], /last seen in log$/);
 });
 

@@ -49,7 +49,7 @@ test.serial(
 
     write('store.js', 'throw new Error("no configuration")');
     const broken = await grade();
-    t.regex(broken, /no configuration.* could not be checked: a write is.* no fault was tried/);
+    t.regex(broken, /no configuration.* fails in another way: a write is.* no fault was tried/);
     t.notRegex(broken, /writes kept|has had no run/);
 
     write('store.js', LOG_STORE.replace('process.env.SYNC', 'true'));
@@ -86,7 +86,7 @@ test.serial(
     write(path, JSON.stringify({ stores }));
     t.regex(
       await run('grade a.yaml --fail-fast'),
-      /the saved faults fail again, in .* could not be checked: other.* status 1/,
+      /the saved faults fail again, in .* fails in another way: other.* status 1/,
     );
     write('store.js', LOG_STORE.replace('process.env.SYNC', 'true'));
     const [, command] = /check a fix of \(1\): .*?(grade .* --from 3 --rows crash-all)/.exec(said);
@@ -184,7 +184,10 @@ test.serial('a new bug in the same row does not overwrite the faults of an open 
   const path = join(folder, readTable().failures[0].file);
   const saved = readFileSync(path, 'utf8');
   write('store.js', `${LOG_STORE} fs.writeFileSync('lock', '', { flag: 'wx', flush: true });`);
-  t.regex(await run('grade a.yaml --seeds 1 --rows crash-all'), /could not be checked: a write/);
+  t.regex(
+    await run('grade a.yaml --seeds 1 --rows crash-all'),
+    /Earlier causes: the saved run fails in another way: a write/,
+  );
   t.is(readFileSync(path, 'utf8'), saved);
 });
 
@@ -214,6 +217,6 @@ swarm: { rounds: 1, failover: 300, faults: [kill, crash] }`,
   const [, file] = /explain (\S+).* status 1/.exec(await run('grade a.yaml --seeds 1 --rows crash-all'));
   t.regex(
     (await follow(['explain', file], folder)).stdout.replaceAll(/\s+/g, ' '),
-    /needs the fault at \d+ ms: db1 is killed just after it has written to `copy`.* needs the fault at \d+ ms: db1 loses power.* passes if .* of copy/,
+    /passes if .* of copy – the failure needs the fault of step (\d+) .* \1\. \d+ ms db1 is killed just after it has written to `copy`.* db1 loses power.* the stack of db1/,
   );
 });

@@ -156,14 +156,14 @@ recovery: 1500`;
   t.is(diagnose(failures[0]).id, diagnose(failures[1]).id);
 });
 
-test('a write that stays in a file is said to be there', async (t) => {
+test('a write that stays in a file leads to the read that misses it, and blames no host', async (t) => {
   const rest = 'timeFrom: ready\nheal: 600\nfaults: [{ at: 400, kill: db1, until: 410 }]';
   const { failures } = await runMeasured(t, formatStoreScenario({ rest }), {
     'store.js': `${LOG_STORE} values.clear();`,
   });
   t.regex(
     diagnose(failures[0]).decisiveStep,
-    /the write to k\w+ is acknowledged .* last seen in the files of db1, which stops at 4\d\d ms$/,
+    /the write to k\w+ is acknowledged by db1 at \d+ ms; at \d+ ms a read at db1 misses it$/,
   );
 });
 

@@ -1,10 +1,10 @@
 /** A second grading, with results that the tests make up. */
 
 import test from 'ava';
-import { listCauses } from '../../../../src/runner/report/grade/causes.ts';
+import { describeUnseen, listCauses } from '../../../../src/runner/report/grade/causes.ts';
 import { EarlierCause, hasSameCause } from '../../../../src/runner/search/grade/earlier-cause.ts';
 import { withScripts } from '../../../../src/sim/nemesis/interpreter.ts';
-import { failure, grade, TESTED } from './mock-grading.ts';
+import { failure, grade, PASSED, TESTED } from './mock-grading.ts';
 
 const TITLES = {
   kill: 'a host is killed',
@@ -168,4 +168,65 @@ test('an equal key, an older key and a split cause match only across releases', 
       [hasSameCause(earlier, now), hasSameCause({ ...earlier, ofOtherRelease: true }, now)],
       [false, true],
     );
+});
+
+function answer(run, earlier = found('kill')) {
+  const cause = new EarlierCause([earlier]);
+  cause.addSavedRun(earlier, { failures: [], ...run, grade: { ...PASSED, ...run.grade } });
+  return cause;
+}
+
+test('a saved run passes only if its faults took effect, its checker decided, and no promise broke', (t) => {
+  const { checker } = loss();
+  for (const [run, verdict] of [
+    [{}, 'passed'],
+    [{ failures: [failure('register', false)] }, 'passed'],
+    [{ failures: [loss('other'), loss()] }, 'failed'],
+    [{ failures: [loss('other')] }, 'other'],
+    [{ grade: { missedFault: 'no thread was stalled' } }, 'undecided'],
+    [{ grade: { reasons: { [checker]: 'no quorum' } } }, 'undecided'],
+    [{ grade: { reasons: { workload: 'nothing succeeded' } } }, 'undecided'],
+    [{ grade: { idle: [checker] } }, 'undecided'],
+  ])
+    t.is(answer(run).savedRun.answer.verdict, verdict);
+});
+
+test('only a saved run that has passed counts as a run of its cause, and it decides no cell', async (t) => {
+  const passed = await regrade([], {}, { earlier: [answer({})] });
+  t.regex(passed.order, /^no-fault kill \(kill\) kill kill-all /);
+  t.deepEqual(describeUnseen(passed), ['the saved run passes now; not seen in 4 runs: lost']);
+  const open = await regrade(
+    [],
+    {},
+    { earlier: [answer({ grade: { missedFault: 'no thread was stalled' } })] },
+  );
+  t.regex(open.order, /^no-fault \(kill\) kill \(kill\) kill /);
+  t.regex(describeUnseen(open)[0], /^the saved run is undecided; .*no thread was stalled$/);
+  const failing = await regrade([], { kill: { failures: [loss()] } }, { earlier: [answer({})] });
+  t.is(failing.verdict, 'failed');
+  t.regex(listCauses(failing)[0].title, /the saved run passes now, but another run has the same symptom/);
+});
+
+test('the first retest has the cut run, and further ones have the whole run', async (t) => {
+  const lengths: number[] = [];
+  const readFinding = (row, scenario) => {
+    const whole = withScripts(scenario, undefined);
+    return {
+      record: { row },
+      scenario: { ...whole, endTick: 9 },
+      cut: { scenario: { ...whole, endTick: 3 } },
+    };
+  };
+  const kill = ({ trial }) => void (trial && lengths.push(trial.rounds.schedule.endTick));
+  await regrade([[found('kill')]], { kill }, { readFinding });
+  t.deepEqual(lengths, [3, 9]);
+});
+
+test('two earlier causes with one summary are told apart by their rows, or else by their keys', async (t) => {
+  const alike = (row, id) => [found(row, { key: id, diagnosis: { id, summary: 'lost' } })];
+  const { unseen } = await regrade([alike('full', 'a'), alike('kill', 'b'), alike('kill', 'c')]);
+  t.deepEqual(
+    unseen.map(({ summary }) => summary),
+    ['lost, in "a disk is full"', 'lost (b)', 'lost (c)'],
+  );
 });

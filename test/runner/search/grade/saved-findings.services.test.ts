@@ -12,7 +12,8 @@ test('a finding checks only the promises and its own failure, so one that breaks
 workload: { every: 100 }
 baseline: false
 swarm: { rounds: 1, failover: 300, busy: false, faults: [pause] }
-recovery: 1000`;
+recovery: 1000
+expect: { no-fabricated-value: holds }`;
   const testcase = loadCluster(t, text, { 'store.js': store });
   const grader = toGrader(
     createGradeExecutor(testcase, 1),
@@ -24,4 +25,5 @@ recovery: 1000`;
   t.notRegex(read('convergence'), /register: /);
   t.regex(read('register'), /register: linearizable/);
   t.regex(read('register'), /key: register/);
+  for (const name of ['convergence', 'register']) t.regex(read(name), /no-fabricated-value: holds/);
 });

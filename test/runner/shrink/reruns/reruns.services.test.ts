@@ -1,6 +1,14 @@
 import test from 'ava';
 import { runInMacrotask } from '../../../../src/base/os/run-in-macrotask.ts';
 import { diagnose } from '../../../../src/runner/search/grade/diagnose.ts';
+import { runGraded } from '../../../../src/runner/search/grade/graded-run.ts';
+import { findRow } from '../../../../src/runner/search/grade/run-failure.ts';
+import {
+  cutRun,
+  findSuspectTick,
+  showsSymptom,
+  toSymptom,
+} from '../../../../src/runner/shrink/reruns/cut-run.ts';
 import { beginReruns, tellReruns } from '../../../../src/runner/shrink/reruns/tell-reruns.ts';
 import { runFailure } from '../../explain/trail/run-failure.ts';
 import { formatStoreScenario, LOG_STORE } from '../../search/grade/stores.ts';
@@ -19,21 +27,34 @@ const index = fs.openSync('index', 'a'), indexed = fs.readFileSync('index', 'utf
 fs.fsyncSync(index);
 for (const key of values.keys()) if (!indexed.includes(key)) values.delete(key);`;
 
-async function prove(t, store, faults, { checker = 'acknowledged-writes', hosts = 1, runs = 99 } = {}) {
-  const rest = `timeFrom: ready\nheal: 1500\nfaults: [${faults}]`;
+async function prove(
+  t,
+  store,
+  faults,
+  { checker = 'acknowledged-writes', hosts = 1, runs = 99, expect = '' } = {},
+) {
+  const rest = `timeFrom: ready\nheal: 1500\nfaults: [${faults}]\nexpect: { ${expect} }`;
   const scenario = formatStoreScenario({ hosts, env: 'SYNC: on', rest }).replace('once: 1', '$&, every: 100');
   const { failure, witness } = await runFailure(t, checker, scenario, store);
-  const proof = await runInMacrotask(() =>
-    tellReruns(beginReruns(failure.run, checker, witness, () => runs-- > 0)),
-  );
-  return { ...proof, failure, text: proof.lines.join('\n') };
+  const mayRun = () => runs-- > 0;
+  const { scenario: played } = failure.run;
+  const symptom = toSymptom(played, checker, witness);
+  const replay = (candidate) =>
+    runGraded(candidate).failures.find((one) =>
+      showsSymptom(candidate, findRow(one.run, one.checker), symptom),
+    );
+  return runInMacrotask(() => {
+    const cut = cutRun(played, findSuspectTick(failure.run, checker, witness), replay, mayRun) ?? failure;
+    const proof = tellReruns(beginReruns(cut.run, checker, findRow(cut.run, checker).witness, mayRun));
+    return { ...proof, failure: cut, text: proof.lines.join('\n') };
+  });
 }
 
 test('a rerun proves the file that matters, although it never holds the value', async (t) => {
   const { text, stop, failure } = await prove(t, UNSYNCED_INDEX, [crash(500), crash(1000)]);
   t.regex(
     text,
-    /^the failure needs the fault at 5\d\d ms.*\n.* passes if this survives .* at 5\d\d ms: \d+ bytes of index$/,
+    /^the run passes if this survives .* at 5\d\d ms: \d+ bytes of index\nthe failure needs the fault at 5\d\d ms.*$/,
   );
   const event = failure.run.disks.find(({ change }) => change === stop.call.change);
   t.like(event, { kind: 'write', path: 'index' });
@@ -85,7 +106,7 @@ if (values.size > 0 && [...'be'].some((name) => !fs.readFileSync(name, { flag: '
 test('the same file is kept on all hosts at once, whatever number its name has', async (t) => {
   const store = UNSYNCED_INDEX.replaceAll("'index'", "'index-' + require('node:os').hostname()");
   const { text } = await prove(t, store, crash(500), { hosts: 2 });
-  t.regex(text, /passes if this survives the power failure of db1 and db2 .* of index-db1$/);
+  t.regex(text, /passes if this survives the power failure of db1 and db2 .* of index-db1$/m);
 });
 
 test('damage that only the start after a second crash notices is traced to the first', async (t) => {
@@ -111,7 +132,7 @@ if (values.size > 0 && !fs.readFileSync('noise', { flag: 'a+' }).length) setTime
   const kill =
     '{ at: 600, kill: db1, point: [truncate log after write noise, truncate log after sync log], for: 5, wait: 0, until: 1200 }';
   const { text } = await prove(t, store, [crash(500), kill]);
-  t.regex(text, /needs the fault .* emptied `log`.*lost at 5\d\d ms .* proves nothing/s);
+  t.regex(text, /lost at 5\d\d ms .* proves nothing.*needs the fault .* emptied `log`/s);
   t.notRegex(text, /passes/);
 });
 
@@ -127,7 +148,7 @@ if (fs.existsSync('copy')) for (const [, key, value] of fs.readFileSync('copy', 
   const { text } = await prove(t, store, [kill, crash(700)]);
   t.regex(
     text,
-    /needs the fault .* is killed just before a sync of `copy`.*\n.*needs the fault .* power fails.*\n.*passes.* of copy/,
+    /passes.* of copy.*\n.*needs the fault .* is killed just before a sync of `copy`.*\n.*needs the fault .* power fails/,
   );
 });
 
@@ -147,4 +168,32 @@ if (fs.statSync('starts').size > 2) values.delete([...values.keys()][0]);
 setTimeout(fs.fsyncSync, 300, index);`;
   const { text } = await prove(t, store, [crash(600), '{ at: 1100, kill: db1, until: 1110 }']);
   t.notRegex(text, /passes if/);
+});
+
+test('a file is no cure if it only moves the harmful work away from a later kill', async (t) => {
+  // Only a start without `noise` empties the log for a while, just when the kill comes.
+  const store = `${withWrite('')}
+fs.appendFileSync('starts', '+', { flush: true });
+if (fs.statSync('starts').size === 2 && !fs.readFileSync('noise', { flag: 'a+' }).length) setTimeout(() => {
+  const all = fs.readFileSync('log');
+  fs.ftruncateSync(log), fs.fsyncSync(log);
+  setTimeout(() => { fs.writeSync(log, all), fs.fsyncSync(log); }, 40);
+}, 230);`;
+  const { text, stop } = await prove(t, store, [crash(500), '{ at: 800, kill: db1, until: 810 }']);
+  t.regex(text, /lost at 5\d\d ms does not fail, but neither does one that only delays a later crash/);
+  t.notRegex(text, /passes/);
+  t.is(stop, undefined);
+});
+
+test('an undecided rerun is no cure', async (t) => {
+  // With its index, the store serves no read after a restart, so no loss can show.
+  const store = `${UNSYNCED_INDEX} if (values.size > 0) values.get = () => 'error';`;
+  const { text } = await prove(t, store, crash(500), { expect: 'recovery: unchecked' });
+  t.regex(text, /no rerun .* has passed/);
+});
+
+test('a rerun that breaks another checker is no cure', async (t) => {
+  const store = `${UNSYNCED_INDEX}
+if (values.size > 0 && !fs.existsSync('died')) fs.writeFileSync('died', ''), setTimeout(() => null.x, 50);`;
+  t.regex((await prove(t, store, crash(500))).text, /no rerun .* has passed/);
 });

@@ -1,0 +1,79 @@
+/**
+ * The first answer to a fix: plays the saved run of each earlier bug on today's scenario, before anything else. The run has
+ * its saved baseline, which the fix may have outdated, so the answer decides no cell.
+ */
+
+import { catchError } from '../../base/lib/attempt.ts';
+import { getOrAdd } from '../../check/collections.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { withoutSnapshots } from '../../systems/native/snapshot/host-snapshots.ts';
+import { TracerError } from '../../systems/sandbox/tracer-error.ts';
+import { isUserError } from '../open/internal-error.ts';
+import { prepareTestcase } from '../open/load.ts';
+import type { TestcaseText } from '../open/testcase.ts';
+import { toSchedule, withRoundsPlan } from '../search/explore/rounds/plan.ts';
+import { isChosenRow } from '../search/grade/choose-rows.ts';
+import { diagnose } from '../search/grade/diagnose.ts';
+import type { EarlierCause, SavedRun } from '../search/grade/earlier-cause.ts';
+import { runGraded } from '../search/grade/graded-run.ts';
+import { LostWorkerError } from '../search/pool/worker-pool.ts';
+import { readNearFinding, readScenario } from './read-finding.ts';
+
+export interface SavedRunTask {
+  readonly source: TestcaseText;
+  readonly finding: string;
+  readonly rowNames: readonly string[] | undefined;
+}
+
+/** Gives each cause that has broken a promise the answer of its first saved run that can be played. */
+export async function checkSavedRuns(
+  causes: readonly EarlierCause[],
+  play: (finding: string) => Promise<SavedRun | null>,
+  onAnswer: (cause: EarlierCause) => void,
+): Promise<void> {
+  const runs = new Map<string, Promise<SavedRun | null>>();
+  for (const cause of causes)
+    for (const earlier of cause.failures.filter(({ promised }) => promised)) {
+      const run = await getOrAdd(runs, earlier.file, () => play(earlier.file)).catch((error: unknown) => {
+        // The rows meet the same trouble, and report it.
+        if (isUserError(error) || error instanceof LostWorkerError) return null;
+        throw error;
+      });
+      if (run === null) continue;
+      cause.addSavedRun(earlier, run);
+      onAnswer(cause);
+      break;
+    }
+}
+
+/** Returns null if its row is left out, if it has no saved baseline, or if the scenario no longer allows its faults. */
+export function playSavedRun({ source, finding, rowNames }: SavedRunTask): SavedRun | null {
+  const saved = readScenario(finding);
+  if (!isChosenRow(saved.finding?.row, rowNames)) return null;
+  const baseline = { ...saved.baseline, canDelete: saved.workload?.deletes === true };
+  const testcase = prepareTestcase({ ...source, baseline });
+  if (!saved.baseline && testcase.unmeasured?.needs.norm) return null;
+  if (!readNearFinding(finding, testcase, () => {}).scenario) return null;
+  const plan = { kind: 'repeated', schedule: toSchedule(saved) } as const;
+  const scenario = withSavedLimits(withRoundsPlan(testcase.build(saved.seed), plan), saved);
+  const result = catchError(TracerError, () => withoutSnapshots(() => runGraded(scenario)));
+  if (result instanceof Error) return null;
+  const failures = result.failures.map((failure) => {
+    const { run: _, ...described } = failure;
+    return { ...described, diagnosis: diagnose(failure) };
+  });
+  return { grade: result.grade, failures };
+}
+
+/** The earlier baseline may have lengthened these two times, and so may the owner since then. */
+function withSavedLimits(scenario: Scenario, saved: Scenario): Scenario {
+  const { workload, recoveryTicks = 0 } = scenario;
+  return {
+    ...scenario,
+    recoveryTicks: Math.max(recoveryTicks, saved.recoveryTicks ?? 0),
+    workload: workload && {
+      ...workload,
+      timeoutTicks: Math.max(workload.timeoutTicks, saved.workload?.timeoutTicks ?? 0),
+    },
+  };
+}

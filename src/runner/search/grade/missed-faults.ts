@@ -1,0 +1,25 @@
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { RareEvent } from '../../../sim/trace/event.ts';
+import type { RunGrade } from './graded-run.ts';
+
+/** Says which fault of a saved run has had no effect. An edit can remove a crash point, or the place of a stall. */
+export function findMissedFault(
+  { acts }: Scenario,
+  events: readonly RareEvent[],
+  { tested, refusedWrites }: RunGrade,
+): string | undefined {
+  const reached = events.flatMap((event) => (event.kind === 'crash-point-reached' ? event.actTick : []));
+  const unreached = acts.filter((act) => act.kind === 'crash-at').findLast(({ at }) => !reached.includes(at));
+  if (unreached) return `no host has reached the crash point \`${unreached.points[0]}\``;
+  const skipped = events.find((event) => event.kind === 'act-skipped');
+  if (skipped) return `a fault was skipped: ${skipped.reason}`;
+  const has = (kind: string): boolean => acts.some((act) => act.kind === kind);
+  if (has('preempt') && !tested?.busy?.stalledThreads) return 'no thread was stalled';
+  if (has('withhold') && !tested?.busy?.withheldValues) return 'no value was withheld';
+  const refuses = events.some(
+    (event) => event.kind === 'disk-changed' && REFUSING.includes(`${event.fault}`),
+  );
+  return refuses && refusedWrites === 0 ? 'no faulty disk has refused a write or a sync' : undefined;
+}
+
+const REFUSING = ['full', 'eio'];
