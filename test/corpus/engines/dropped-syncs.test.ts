@@ -16,6 +16,8 @@ import { NEEDED_SYNCS, type NeededSync, type SyncClass, UNNEEDED_SYNCS } from '.
 const APPLICATION = resolve(process.env['BUILD'] ?? repositoryRoot, 'Application');
 const GRADE_FLAGS = '--rows crash-all --fail-fast --seeds 1 --workers 1 --no-coverage'.split(' ');
 const [PASSED, FAILED] = [0, 1];
+/** `explain` names the file within the first so many lines, and prints at most so many. */
+const [CURE_LINES, MAX_LINES] = [10, 45];
 
 function createFolder(t: ExecutionContext, engine: Engine): string {
   const folder = realpathSync(temporaryFolder(t));
@@ -25,7 +27,7 @@ function createFolder(t: ExecutionContext, engine: Engine): string {
 
 function runOrrery(folder: string, args: readonly string[]) {
   const { status, stdout, stderr } = spawnSync(APPLICATION, args, { cwd: folder, encoding: 'utf8' });
-  return { status, output: stderr + stdout };
+  return { status, stdout, output: stderr + stdout };
 }
 
 /** Writes the scenario to `orrery.yaml` in a new folder, which keeps the findings until the test ends. */
@@ -58,8 +60,11 @@ function listCures(output: string): readonly string[] {
 function checkBlame(t: ExecutionContext, folder: string, graded: string, { file }: NeededSync): void {
   const expected = ['.', 'appendonlydir'].includes(file) ? 'a name' : (LATER_NAMES[file] ?? file);
   const [command] = must(/explain .*/.exec(graded) ?? undefined, 'a command');
-  const { output } = runOrrery(folder, command.split(' '));
+  const { output, stdout } = runOrrery(folder, command.split(' '));
   t.deepEqual([...new Set(listCures(output))], [expected], output);
+  const lines = stdout.trimEnd().split('\n');
+  t.is(listCures(lines.slice(0, CURE_LINES).join('\n'))[0], expected, stdout);
+  t.true(lines.length <= MAX_LINES, stdout);
   t.deepEqual(
     listCures(graded).filter((cure) => cure !== expected),
     [],
