@@ -7,11 +7,9 @@ import { benchAntiEntropy } from './anti-entropy.ts';
 import { benchBroadcast } from './broadcast.ts';
 import { benchCheck } from './check.ts';
 import { benchCheckFiles } from './check-files.ts';
-import { benchClusterCost } from './cluster-cost.ts';
 import { benchColdStart } from './cold-start.ts';
 import { benchCorpus } from './corpus.ts';
 import { benchDecoding } from './decoding.ts';
-import { benchEtcdCost } from './etcd-cost.ts';
 import { benchFirstFinding } from './first-finding.ts';
 import { BenchHistory } from './history.ts';
 import { benchInputs } from './inputs.ts';
@@ -26,7 +24,6 @@ import { benchPage } from './page.ts';
 import { benchQueue } from './queue.ts';
 import { benchRace } from './race.ts';
 import { benchHiddenBugs, benchRaftFindings } from './raft-findings.ts';
-import { benchRequestCost } from './request-cost.ts';
 import { benchRing } from './ring.ts';
 import { benchRingChanges } from './ring-changes.ts';
 import { benchServices, benchServicesMemory } from './services.ts';
@@ -70,9 +67,6 @@ const BENCHMARKS: Readonly<
   'raft-findings': benchRaftFindings,
   'hidden-bugs': benchHiddenBugs,
   'first-finding': benchFirstFinding,
-  'cluster-cost': benchClusterCost,
-  'request-cost': benchRequestCost,
-  'etcd-cost': benchEtcdCost,
   workloads: benchWorkloads,
 };
 
