@@ -1,5 +1,5 @@
 import { createServer, type Server, type Socket } from 'node:net';
-import { createServer as createSecureServer } from 'node:tls';
+import { createServer as createSecureServer, type TLSSocket } from 'node:tls';
 import { ConnectionLimit, formatRemote, readMaxConnections } from './connection-limit.ts';
 import { getErrorCode } from './error-details.ts';
 import { SECRET_BYTES } from './grpc/pipe.ts';
@@ -21,7 +21,7 @@ export interface ConnectionHandlers {
   readonly grpcPeers: (socket: Socket) => void;
   /** HTTP/2 connections without a valid peer certificate. They may only use the client API. */
   readonly grpcClients: (socket: Socket) => void;
-  /** Raw connections that carry peer messages (see `Pipe`). */
+  /** Raw connections that carry peer messages (see `Pipe`), and are allowed to act as peers. */
   readonly pipes: (socket: Socket) => void;
 }
 
@@ -52,6 +52,7 @@ export class Port {
           return isTrusted ? handlers.grpcPeers(socket) : handlers.grpcClients(socket);
         // A pipe starts with the length of its secret, a byte that no HTTP request starts with.
         if (prefix.charCodeAt(0) !== SECRET_BYTES) return handlers.http(socket);
+        if (!isTrusted) return void socket.destroy();
         this.keepPeer(formatRemote(socket));
         handlers.pipes(socket);
       });
@@ -64,9 +65,11 @@ export class Port {
         { ...socketOptions, ...createTlsOptions(tls.current, firstByteTimeoutMs) },
         (socket) => {
           socket.on('error', () => socket.destroy());
-          accept(socket, { isTrusted: tls.current.ca === undefined || socket.authorized });
+          accept(socket, { isTrusted: tls.current.ca === undefined || hasValidCertificate(socket) });
         },
       );
+      // node:tls reports a handshake that has timed out, but leaves its socket open.
+      server.on('tlsClientError', (_, socket) => socket.destroy());
       tls.onRenewed((renewed) => server.setSecureContext(renewed));
       this.#server = server;
     }
@@ -101,6 +104,11 @@ export class Port {
   destroyConnections(): void {
     this.#connections.destroyAll();
   }
+}
+
+/** A resumed TLS 1.3 session is `authorized` even if it never had a certificate (nodejs/node#35317). */
+function hasValidCertificate(socket: TLSSocket): boolean {
+  return socket.authorized && socket.getPeerCertificate()?.raw !== undefined;
 }
 
 function createTlsOptions(tls: Tls, firstByteTimeoutMs: number) {

@@ -24,6 +24,8 @@ interface TlsPaths {
 const CHECK_INTERVAL_MS = 2_000;
 /** Warn when less than this fraction of the certificate's lifetime remains. */
 const RENEWAL_WARNING_SHARE = 0.1;
+/** Extended key usages (RFC 5280, §4.2.1.12). */
+const USAGE_IDS = { serverAuth: '1.3.6.1.5.5.7.3.1', clientAuth: '1.3.6.1.5.5.7.3.2' };
 
 /**
  * Loads a server's TLS files and reloads them when they change on disk. New connections use the renewed
@@ -74,7 +76,13 @@ export class TlsFiles {
 
   /** Tells the operator why others refuse the certificate, or soon will. Undefined if nothing is wrong. */
   get warning(): string | undefined {
-    const warnings = [this.#rejectedRenewal, this.#validityWarning, this.#signerWarning, this.#hostWarning];
+    const warnings = [
+      this.#rejectedRenewal,
+      this.#validityWarning,
+      this.#signerWarning,
+      this.#usageWarning,
+      this.#hostWarning,
+    ];
     return warnings.filter((warning) => warning !== undefined).join('; ') || undefined;
   }
 
@@ -116,6 +124,17 @@ export class TlsFiles {
     const { cert, ca } = this.#paths;
     if (ca === undefined || this.#chain.isSignedByCa) return undefined;
     return `the certificate in ${cert} is not signed by a root CA in ${ca}, so other nodes with that file refuse it: replace one of the two, or add the missing CA`;
+  }
+
+  get #usageWarning(): string | undefined {
+    const { cert, ca } = this.#paths;
+    const needed = ca === undefined ? (['serverAuth'] as const) : (['serverAuth', 'clientAuth'] as const);
+    // Despite its name, `keyUsage` lists the extended usages. Without that extension, all are allowed.
+    const missing = needed.filter((usage) =>
+      this.#chain.certificates.some(({ x509 }) => x509.keyUsage?.includes(USAGE_IDS[usage]) === false),
+    );
+    if (missing.length === 0) return undefined;
+    return `the certificate in ${cert}, or its CA, does not allow ${missing.join(' and ')}, so other nodes refuse it: reissue it with that extended key usage`;
   }
 
   get #hostWarning(): string | undefined {
@@ -165,6 +184,8 @@ export class TlsFiles {
 /** The server's own certificate (the leaf), and what its validity depends on. */
 interface Chain {
   readonly leaf: Certificate;
+  /** The leaf, and the CAs that sign it as far as they are known. */
+  readonly certificates: readonly Certificate[];
   readonly isSignedByCa: boolean;
   /** The leaf, or a certificate that signs it directly or indirectly. */
   readonly firstToExpire: Certificate;
@@ -182,6 +203,7 @@ function readChain({ cert, ca }: Tls): Chain {
   const firstToExpire = findFirstToExpire(chain ?? [leaf]);
   return {
     leaf,
+    certificates: chain ?? [leaf],
     isSignedByCa: chain !== undefined,
     firstToExpire,
     isCaFirstToExpire: trusted.includes(firstToExpire),

@@ -30,6 +30,8 @@ export interface CertificateOptions {
   readonly issuer?: CertificateFiles;
   /** An earlier certificate, whose key is used again. */
   readonly keyOf?: CertificateFiles;
+  /** The only extended key usage. By default the extension is absent. */
+  readonly usage?: 'serverAuth' | 'clientAuth';
 }
 
 export interface CertificateFiles {
@@ -50,13 +52,16 @@ export function writeCertificate(
     name = 'orrery test',
     issuer,
     keyOf,
+    usage,
   }: CertificateOptions = {},
 ): CertificateFiles {
   const readKey = ({ key }: CertificateFiles) => createPrivateKey(readFileSync(key));
   const privateKey = keyOf === undefined ? generateKeyPairSync('ed25519').privateKey : readKey(keyOf);
   const signingKey = issuer === undefined ? privateKey : readKey(issuer);
   const address = der(0x87, Buffer.from(ip.split('.').map(Number)));
+  const usages = sequence(oid(0x2b, 6, 1, 5, 5, 7, 3, usage === 'serverAuth' ? 1 : 2));
   const extensions = sequence(
+    ...(usage === undefined ? [] : [sequence(oid(0x55, 0x1d, 0x25), octets(usages))]),
     sequence(oid(0x55, 0x1d, 0x13), yes, octets(sequence(yes))),
     sequence(oid(0x55, 0x1d, 0x11), octets(sequence(address))),
   );

@@ -197,3 +197,24 @@ test.serial('the library and the CLI each name their own setting when TLS does n
     t.regex(stderr.trim(), flagAdvice);
   }
 });
+
+test('a renewal whose chain lacks a key usage that peers need is reported', async (t) => {
+  const root = issue(t, 'root');
+  const { tls, log, change, renew } = openFiles(t, [issue(t, 'node', { issuer: root })], [root]);
+  t.is(tls.warning, undefined);
+  await change(
+    renew(issue(t, 'node', { issuer: root, usage: 'serverAuth' })),
+    () => tls.warning !== undefined,
+  );
+  t.regex(tls.warning ?? '', /does not allow clientAuth, so other nodes refuse it/);
+  t.regex(log.lines.join(), /warn the TLS files need attention.*clientAuth/);
+  const middle = issue(t, 'middle', { issuer: root, usage: 'clientAuth' });
+  const chained = openFiles(t, [issue(t, 'node', { issuer: middle }), middle], [root]);
+  t.regex(chained.tls.warning ?? '', /does not allow serverAuth/);
+});
+
+test('without a CA file, a certificate needs no clientAuth', (t) => {
+  const tls = new TlsFiles({ ...issue(t, 'node', { usage: 'serverAuth' }), ca: undefined });
+  t.teardown(() => tls.close());
+  t.is(tls.warning, undefined);
+});

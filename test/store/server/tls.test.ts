@@ -1,10 +1,14 @@
 import { once } from 'node:events';
 import { copyFileSync, readFileSync } from 'node:fs';
-import type { AddressInfo } from 'node:net';
-import { createServer } from 'node:tls';
+import { connect as connectHttp2 } from 'node:http2';
+import { type AddressInfo, connect as connectTcp } from 'node:net';
+import { type ConnectionOptions, connect, createServer } from 'node:tls';
+import { status } from '@grpc/grpc-js';
 import type { ExecutionContext } from 'ava';
 import test from 'ava';
 import { Client } from '../../../src/store/client/client.ts';
+import { splitAddress } from '../../../src/store/server/address.ts';
+import { Pipe, SECRET_BYTES } from '../../../src/store/server/grpc/pipe.ts';
 import { temporaryFolder } from '../../cli/application.ts';
 import { type CertificateOptions, writeCertificate } from './certificate.ts';
 import { openLoneServer } from './lone-server.ts';
@@ -115,4 +119,49 @@ test.serial('a client reports a certificate that has ended', async (t) => {
     name: 'UnreachableError',
     message: /certificate has expired/,
   });
+});
+
+test.serial('only a connection with a certificate is a peer, also if it resumes a session', async (t) => {
+  const files = createTlsFiles(t);
+  const [cert, key] = [readFileSync(files.tlsCert), readFileSync(files.tlsKey)];
+  const { address, node } = await openLoneServer(t, files);
+  const callTalk = async (options: ConnectionOptions) => {
+    const socket = connect({ ...splitAddress(address), ca: cert, ALPNProtocols: ['h2'], ...options });
+    socket.on('session', (session) => Object.assign(options, { session }));
+    const connection = connectHttp2(`https://${address}`, { createConnection: () => socket });
+    const headers = {
+      ':method': 'POST',
+      ':path': '/orrery.v1.Peers/Talk',
+      'content-type': 'application/grpc',
+    };
+    const [response] = await once(connection.request(headers).end(), 'response');
+    const result = {
+      isResumed: socket.isSessionReused(),
+      isPeer: response['grpc-status'] !== `${status.UNIMPLEMENTED}`,
+    };
+    connection.destroy();
+    return result;
+  };
+  for (const options of [{}, { cert, key }])
+    for (const isResumed of [false, true])
+      t.deepEqual(await callTalk(options), { isResumed, isPeer: 'cert' in options });
+
+  let pipeCount = 0;
+  node.mesh.acceptPipe = (socket) => {
+    pipeCount += 1;
+    socket.destroy();
+  };
+  for (const options of [{}, { cert, key }]) {
+    const socket = connect({ ...splitAddress(address), ca: cert, ...options });
+    new Pipe(socket, () => {}).send(Buffer.alloc(4 + SECRET_BYTES));
+    await new Promise((resolve) => socket.on('close', resolve));
+    t.is(pipeCount, 'cert' in options ? 1 : 0);
+  }
+});
+
+test.serial('a connection that never begins its handshake is closed', async (t) => {
+  const { address } = await openLoneServer(t, { ...createTlsFiles(t), requestTimeoutMs: 100 });
+  const socket = connectTcp(splitAddress(address)).resume();
+  t.teardown(() => socket.destroy());
+  await t.notThrowsAsync(once(socket, 'close', { signal: AbortSignal.timeout(30_000) }));
 });
