@@ -6,6 +6,7 @@ import { AccessControl } from '../rest/access-control.ts';
 import { createHttpServer } from '../rest/http-server.ts';
 import { lockFolder } from '../storage/lock.ts';
 import { readClusterEvents } from './cluster-events.ts';
+import { ControllerRequest } from './controller-request.ts';
 import { EventFeed } from './event-feed.ts';
 import { createControllerHandler } from './routes.ts';
 import { type ControllerOptions, WorkerPool } from './worker-pool.ts';
@@ -41,7 +42,7 @@ export class Controller {
     this.#options = options;
     this.#releaseLock = releaseLock;
     this.pool = new WorkerPool(options, () => this.#eventFeed.refresh());
-    this.#http = createHttpServer(REQUEST_TIMEOUT_MS);
+    this.#http = createHttpServer(REQUEST_TIMEOUT_MS, ControllerRequest);
     this.#eventFeed = new EventFeed(() => readClusterEvents(this.pool, options));
     this.#http.on('request', createControllerHandler(this.pool, options, this.#eventFeed));
     // The controller speaks only HTTP/1.

@@ -1,4 +1,4 @@
-import { createServer, type Server, STATUS_CODES } from 'node:http';
+import { createServer, IncomingMessage, type Server, STATUS_CODES } from 'node:http';
 import { getErrorCode } from '../error-details.ts';
 import { LIMITS } from '../limits.ts';
 import { Problem } from './problem.ts';
@@ -10,9 +10,11 @@ export const IDLE_TIMEOUT_MS = 65_000;
  * Creates an HTTP server that does not listen on a port. `Port` feeds it sockets through the `connection`
  * event.
  * @param requestTimeoutMs a connection is closed if a request takes longer than this to arrive
+ * @param requestClass the class of the request objects
  */
-export function createHttpServer(requestTimeoutMs: number): Server {
+export function createHttpServer(requestTimeoutMs: number, requestClass = IncomingMessage): Server {
   const http = createServer({
+    IncomingMessage: requestClass,
     maxHeaderSize: LIMITS.headBytes,
     keepAliveTimeout: IDLE_TIMEOUT_MS,
     requestTimeout: requestTimeoutMs,

@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { get } from 'node:http';
 import test from 'ava';
 import { send } from '../clients.ts';
@@ -27,6 +28,19 @@ test.serial('the controller sends the state and the data of the cluster over Soc
   });
   t.regex(received, /42\["cluster_update",\{"status":"ready","replica_count":3,.*"ring":\{"epoch":\d+/);
   t.regex(received, /42\["data_update",\{"nodes":\[\{"node_id":1,"address":"[\d.:]+","keys":\d+\}/);
+});
+
+test.serial('the controller ignores every offer of an upgrade but the WebSocket of Socket.IO', async (t) => {
+  const offer = (upgrade: string) => ({ connection: 'Upgrade', upgrade });
+  for (const upgrade of ['h2c', 'websocket'])
+    t.is((await send('PUT', `${cluster.controller}/kv/a`, '{"value":1}', offer(upgrade))).status, 200);
+  const base = `${cluster.controller}/socket.io/?EIO=4&transport=`;
+  t.is((await send('GET', `${base}polling`, undefined, offer('h2c'))).status, 200);
+  const key = Buffer.alloc(16).toString('base64');
+  const headers = { ...offer('websocket'), 'sec-websocket-version': '13', 'sec-websocket-key': key };
+  const [{ statusCode }, socket] = await once(get(`${base}websocket`, { headers }), 'upgrade');
+  socket.destroy();
+  t.is(statusCode, 101);
 });
 
 test.serial('a paused node continues in the same process, and subscribers are notified', async (t) => {
