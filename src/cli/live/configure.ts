@@ -125,6 +125,8 @@ function readEnvironment(environment: NodeJS.ProcessEnv): ConfigurationSource {
     const value = readEnvironmentVariable(variable, environment);
     if (value === undefined || !variable.startsWith(ENVIRONMENT_PREFIX)) continue;
     if (variable === DEFAULT_DATA_VARIABLE || KUBERNETES_VARIABLE.test(`${variable}=${value}`)) continue;
+    // For other commands, this variable names the folder of prepared databases.
+    if (variable === 'ORRERY_CACHE' && value.includes('/')) continue;
     const name = settingsByVariable.get(variable);
     const suggestion =
       name === undefined

@@ -92,3 +92,15 @@ test('no message contains a token, or an address that may contain a password', (
     message: '--otlp-endpoint is not usable; allowed: a URL, such as http://127.0.0.1:4318',
   });
 });
+
+test('ORRERY_CACHE is ignored if it names a folder, and must otherwise be a mode', (t) => {
+  t.is(readNodeSettings({}, { ORRERY_CACHE: './prepared' }).cache, 'off');
+  t.is(readNodeSettings({}, { ORRERY_CACHE: 'lease' }).cache, 'lease');
+  t.throws(() => readNodeSettings({}, { ORRERY_CACHE: 'prepared' }), { message: /allowed: off, ttl/ });
+});
+
+test('the variables of other commands neither stop a node nor change its settings', (t) => {
+  const names = 'AT COVERAGE CPU_SECONDS LOCK_TOKEN MEASURE_BASELINE PROJECT SNAPSHOT SNAPSHOT_MB TRACER';
+  const environment = Object.fromEntries(names.split(' ').map((name) => [`ORRERY_${name}`, '1']));
+  t.deepEqual(readNodeSettings({}, environment), readNodeSettings({}, {}));
+});
