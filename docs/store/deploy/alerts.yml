@@ -32,13 +32,13 @@ groups:
           description: Requests fail, and no change of the ring can end. Look for a network partition before you remove nodes.
       - alert: OrreryRequestsFail
         expr: |
-          sum by (job) (rate(orrery_http_requests_total{status="503"}[5m]))
+          sum by (job) (rate(orrery_http_requests_total{status=~"499|500|503"}[5m]))
             > 0.01 * sum by (job) (rate(orrery_http_requests_total[5m]))
         for: 5m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $value | humanize }} requests a second are answered with 503"
-          description: Too few replicas answer in time, or nodes get more requests than they can handle.
+          summary: "{{ $value | humanize }} requests a second fail"
+          description: With 503, too few replicas answer in time, or nodes get more requests than they can handle. With 499, clients give up before the response. With 500, the log has an internal error.
       - alert: OrreryRequestsSlow
         expr: histogram_quantile(0.99, sum by (job, le) (rate(orrery_http_request_seconds_bucket[5m]))) > 0.5
         for: 10m

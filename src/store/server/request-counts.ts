@@ -1,3 +1,6 @@
+/** The status of a request whose client left before the response, as in nginx. It is counted, and never sent. */
+export const CLIENT_CLOSED_REQUEST = 499;
+
 /** Upper bounds of the latency histogram buckets, in seconds. */
 const BUCKET_BOUNDS = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1];
 

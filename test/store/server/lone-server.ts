@@ -2,6 +2,7 @@ import type { ExecutionContext } from 'ava';
 import { readConfiguration } from '../../../src/store/server/configuration.ts';
 import type { Log } from '../../../src/store/server/log.ts';
 import { openServer, type RunningServer } from '../../../src/store/server/server.ts';
+import { until } from './running.ts';
 
 const silent = { debug: () => {}, info: () => {}, warn: () => {}, error: () => {} };
 
@@ -26,6 +27,23 @@ export async function openLoneServer(
   void server.whenFailed.then((error) => t.log(error));
   const { address, node, whenFailed, faultInjection } = server;
   return { address, close, node, whenFailed, faultInjection };
+}
+
+/** Runs a cluster in this process in which every node is a replica of every key. */
+export async function openReplicas(
+  t: ExecutionContext,
+  count: number,
+  overrides: Readonly<Record<string, unknown>> = {},
+) {
+  const settings = { ...overrides, replicas: count, expectNodes: count };
+  const first = await openLoneServer(t, settings);
+  const servers = [first];
+  while (servers.length < count)
+    servers.push(await openLoneServer(t, { ...settings, join: [first.address] }));
+  const isWhole = ({ node }: typeof first): boolean =>
+    node.unreadyReason === undefined && node.epoch.owners.length === count && !node.epoch.target;
+  await until('all owners', async () => servers.every(isWhole) || undefined);
+  return [first, ...servers.slice(1)] as const;
 }
 
 /** A log that collects its entries from level info up, as lines such as `warn message {"field":1}`. */

@@ -1,8 +1,12 @@
 import { once } from 'node:events';
+import { request } from 'node:http';
 import { Client, credentials, status } from '@grpc/grpc-js';
 import test from 'ava';
+import { must } from '../../../src/base/lib/assert.ts';
+import { loadStoreService } from '../../../src/store/server/grpc/store.ts';
 import { send } from './clients.ts';
-import { openLoneServer } from './lone-server.ts';
+import { openLoneServer, openReplicas } from './lone-server.ts';
+import { until } from './running.ts';
 import { StoreClient } from './store-client.ts';
 
 test.serial('gRPC calls and the work of the cache count in the metrics', async (t) => {
@@ -26,6 +30,51 @@ test.serial('gRPC calls and the work of the cache count in the metrics', async (
   );
   t.like(JSON.parse((await send('GET', `http://${address}/status`)).body), { cache: { hits: 2, misses: 1 } });
 });
+
+test.serial(
+  'a request whose client gives up counts as 499 on every path, and a closed watch does not count',
+  async (t) => {
+    const [{ address }, other] = await openReplicas(t, 2);
+    await (await fetch(`http://${address}/watch`)).body?.cancel();
+    const client = new Client(address, credentials.createInsecure());
+    t.teardown(() => client.close());
+    const overHttp = (method: string, path: string, body?: string) => () => {
+      const sent = request(`http://${address}${path}`, {
+        method,
+        agent: false,
+        headers: { connection: 'keep-alive' },
+      });
+      sent.on('error', () => {}).end(body);
+      return () => sent.destroy();
+    };
+    const overGrpc = (service: 'Store' | 'Atomic', method: string, message: object) => () => {
+      const { path, requestSerialize, responseDeserialize } = must(loadStoreService(service)[method], method);
+      const call = client.makeUnaryRequest(path, requestSerialize, responseDeserialize, message, () => {});
+      return () => call.cancel();
+    };
+    const readCounts = async () => [
+      ...(await send('GET', `http://${address}/metrics`)).body.matchAll(/_total\{method.*"(\d+)"\} (\d+)$/gm),
+    ];
+    const starts = [
+      overHttp('GET', '/kv/lost-0?timeout_ms=1000'),
+      overHttp('GET', '/kv?prefix=lost-1'),
+      overHttp('POST', '/txn', '{"read":["lost-2"]}'),
+      overGrpc('Store', 'DeletePrefix', { prefix: 'lost-3' }),
+      overGrpc('Atomic', 'Transact', { reads: ['lost-4'] }),
+    ];
+    for (const [index, start] of starts.entries()) {
+      const giveUp = start();
+      other.node.mesh.filterMessage = (message) => {
+        if (!JSON.stringify(message).includes(`lost-${index}`)) return message;
+        return void setImmediate(giveUp);
+      };
+      const countAll = async () => (await readCounts()).reduce((sum, [, , count]) => sum + Number(count), 0);
+      await until(`request ${index} to be counted`, async () => (await countAll()) > index || undefined);
+      t.deepEqual([...new Set((await readCounts()).map(([, code]) => code))], ['499']);
+      t.is(await countAll(), index + 1);
+    }
+  },
+);
 
 test.serial('the health service of gRPC reports readiness and liveness, without a token', async (t) => {
   const settings = { replicas: 3, expectNodes: 2, token: 'a-token-that-is-long-enough' };

@@ -101,6 +101,15 @@ withPrometheus('the alerts fire for what they describe, and not for a healthy cl
     expecting(twoNodes(2), 0),
     expecting(twoNodes(1), 1),
     expecting(healthy, 0),
+    ...[499, 500].map((status) =>
+      expecting(
+        {
+          ...healthy,
+          [`orrery_http_requests_total{job="orrery",instance="n1",status="${status}"}`]: '0+600',
+        },
+        1,
+      ),
+    ),
     expecting({ ...healthy, ...ill }, names.length),
   ];
   writeFileSync(file, JSON.stringify({ rule_files: [alerts], evaluation_interval: '1m', tests }));

@@ -7,15 +7,14 @@ import type {
   UntypedServiceImplementation,
 } from '@grpc/grpc-js';
 import { status as grpcStatus } from '@grpc/grpc-js';
+import { getHttpStatus, startTiming } from '../grpc/call-metrics.ts';
 import {
   createGrpcError,
   describeSpan,
   describeSpanResult,
   errorFromThrown,
   getHeader,
-  getHttpStatus,
   type StoreOptions,
-  startTiming,
 } from '../grpc/store.ts';
 import { parseJson } from '../rest/body.ts';
 import { exceedsBytes, parseKey } from '../rest/parameters.ts';
@@ -125,7 +124,7 @@ export function createAtomicHandlers(options: Options): UntypedServiceImplementa
       };
       const httpMethod = method.isRead ? 'GET' : 'POST';
       // As over HTTP, requests for locks have only metrics of their own, since they may wait for long.
-      const record = call.request.name === undefined ? startTiming(options, httpMethod) : undefined;
+      const record = call.request.name === undefined ? startTiming(options, httpMethod, call) : undefined;
       const start = () =>
         void serve(options, method, call)
           .then(({ reply, httpStatus }) => {

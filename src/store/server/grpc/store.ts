@@ -17,7 +17,7 @@ import { computeEtag } from '../rest/etag.ts';
 import type { KvRoutes } from '../rest/kv.ts';
 import { handleListing } from '../rest/multi-key.ts';
 import { parseKey, parsePrefix } from '../rest/parameters.ts';
-import { DetailedProblem, Problem } from '../rest/problem.ts';
+import { DetailedProblem } from '../rest/problem.ts';
 import { type ResponseWriter, toProblem } from '../rest/reply.ts';
 import {
   createUnreadyProblem,
@@ -28,6 +28,7 @@ import {
 import type { RequestQueue } from '../runtime/request-queue.ts';
 import type { WatchRegistry } from '../runtime/watchers.ts';
 import type { ServerSpan, SpanResult, Tracing } from '../tracing/tracing.ts';
+import { getHttpStatus, startTiming } from './call-metrics.ts';
 
 export interface StoreOptions {
   readonly kv: KvRoutes;
@@ -116,7 +117,7 @@ function createUnaryHandler(
 ) {
   const { tracing, reportError } = options;
   return (call: UnaryCall, callback: sendUnaryData<object>): void => {
-    const record = startTiming(options, method);
+    const record = startTiming(options, method, call);
     const finish: sendUnaryData<object> = (error, message) => {
       endSpan?.(describeSpanResult(call.cancelled ? grpcStatus.CANCELLED : (error?.code ?? grpcStatus.OK)));
       callback(error, message);
@@ -142,19 +143,6 @@ function createUnaryHandler(
     const endSpan = tracing?.runInServerSpan(describeSpan(call), () => queueMicrotask(run));
     if (tracing === undefined) run();
   };
-}
-
-/** Returns the function that records the end of a call. */
-export function startTiming(
-  { recordRequest }: Pick<StoreOptions, 'recordRequest'>,
-  method: string,
-): (httpStatus: number) => void {
-  const startedAt = performance.now();
-  return (httpStatus) => recordRequest(method, httpStatus, (performance.now() - startedAt) / 1_000);
-}
-
-export function getHttpStatus(error: unknown): number {
-  return error instanceof Problem ? error.status : 500;
 }
 
 /** Passes a call to the REST handler, which replies to `response`. Throws or rejects on a refusal. */

@@ -1,6 +1,7 @@
 import { STATUS_CODES } from 'node:http';
 import type { Socket } from 'node:net';
 import { performance } from 'node:perf_hooks';
+import { CLIENT_CLOSED_REQUEST } from '../request-counts.ts';
 import type { AccessControl } from './access-control.ts';
 import { type FastPathRequest, FastPathRequestReader } from './fast-path-request.ts';
 import type { KvRoutes } from './kv.ts';
@@ -138,6 +139,7 @@ class Connection implements ResponseWriter {
   end(body: string): void {
     const socket = this.#socket;
     if (socket.writable) socket.write(this.#head + formatEndOfHead() + body);
+    else this.#status = CLIENT_CLOSED_REQUEST;
     this.writableEnded = true;
     this.#options.recordRequest(this.#method, this.#status, (performance.now() - this.#lastActiveAt) / 1_000);
     if (socket.writableNeedDrain) this.#awaitDrain();

@@ -1,6 +1,7 @@
 import type { RequestListener, ServerResponse } from 'node:http';
 import { performance } from 'node:perf_hooks';
 import { getEffectiveMethod } from '../compat/legacy-request.ts';
+import { CLIENT_CLOSED_REQUEST } from '../request-counts.ts';
 import type { SpanResult, Tracing } from '../tracing/tracing.ts';
 import type { AccessControl } from './access-control.ts';
 import { type HttpReply, sendReply } from './reply.ts';
@@ -20,7 +21,7 @@ export interface Routing<Context> {
 export interface RouterOptions<Context> extends Routing<Context> {
   /** Undefined if tracing is off. */
   readonly tracing: Tracing | undefined;
-  /** Records metrics for a finished key request. */
+  /** Records metrics for a key request that has ended. */
   readonly recordRequest: (method: string, status: number, seconds: number) => void;
   readonly reportError: (error: unknown) => void;
 }
@@ -55,9 +56,10 @@ export function createRouter<Context>(options: RouterOptions<Context>): RequestL
     const isKeyRequest =
       path === '/kv' || path.startsWith('/kv/') || path === '/txn' || path.startsWith('/txn/kv');
     if (isKeyRequest && request.headers[OBSERVER_HEADER] === undefined)
-      response.once('finish', () =>
-        recordRequest(method, response.statusCode, (performance.now() - startedAt) / 1_000),
-      );
+      response.once('close', () => {
+        const status = response.writableFinished ? response.statusCode : CLIENT_CLOSED_REQUEST;
+        recordRequest(method, status, (performance.now() - startedAt) / 1_000);
+      });
     const handleRequest = (): void => void routeRequest(options, exchange).catch(exchange.fail);
     if (tracing === undefined || PROBE_PATHS.has(path) || request.headers[OBSERVER_HEADER] !== undefined)
       return handleRequest();
