@@ -46,6 +46,8 @@ export interface BatchedRequest {
   readonly timeouts?: ClientTimeouts | undefined;
   /** A read fails if a replica has a longer value. */
   readonly maxCharacters?: number | undefined;
+  /** A read goes to the replicas even if the coordinator has cached the key. */
+  readonly skipsCache?: boolean | undefined;
 }
 
 /** A client's request to watch keys. */

@@ -284,15 +284,15 @@ export class Node {
     }
   }
 
-  #handleRequest({ request, operation, timeouts, maxCharacters }: BatchedRequest, now: Tick): void {
+  #handleRequest(input: BatchedRequest, now: Tick): void {
+    const { request, operation, timeouts, maxCharacters, skipsCache } = input;
     const { relearning, caching, dispatcher } = this.#parts;
     const effects = this.#effects;
-    if (!relearning.knowsRing || this.isForming || this.#lacksOwners(operation, now))
-      return effects.reply(request, UNAVAILABLE);
-    if (!dispatcher.isAllowedByClock(operation)) return effects.reply(request, UNAVAILABLE);
+    const lacksRing = !relearning.knowsRing || this.isForming || this.#lacksOwners(operation, now);
+    if (lacksRing || !dispatcher.isAllowedByClock(operation)) return effects.reply(request, UNAVAILABLE);
     if (maxCharacters !== undefined) effects.readLimits.add(request, maxCharacters);
     if (operation.kind !== 'read') caching?.cache.onWriteStarted(operation.key);
-    else if (caching?.cache.read(request, operation, now, effects) === true) return;
+    else if (!skipsCache && caching?.cache.read(request, operation, now, effects)) return;
     dispatcher.start(request, operation, now, effects, timeouts);
   }
 

@@ -1,11 +1,16 @@
 import test, { type ExecutionContext } from 'ava';
 import { Client } from '../../../src/store/client/client.ts';
 import { type ListOptions, ListRefusedError } from '../../../src/store/client/list.ts';
+import { listCacheSettings } from './cache-settings.ts';
 import { openLoneServer } from './lone-server.ts';
 import { StoreClient } from './store-client.ts';
 
-async function openClient(t: ExecutionContext, keys: readonly string[]) {
-  const { address } = await openLoneServer(t);
+async function openClient(
+  t: ExecutionContext,
+  settings: Readonly<Record<string, unknown>>,
+  keys: readonly string[],
+) {
+  const { address } = await openLoneServer(t, settings);
   const client = new Client({
     nodes: [address],
     timeoutMs: 60_000,
@@ -26,53 +31,61 @@ async function openClient(t: ExecutionContext, keys: readonly string[]) {
 const numbered = (prefix: string, from: number, count: number) =>
   Array.from({ length: count }, (_, index) => `${prefix}${from + index}`);
 
-test.serial('the first page names the keys that follow a page of deleted ones', async (t) => {
-  const { client } = await openClient(t, numbered('job-', 100, 120));
-  t.is((await client.deletePrefix('job-1')).deleted, 100);
-  t.deepEqual((await client.ask('GET', '/kv?prefix=job-')).body, { keys: numbered('job-', 200, 20) });
-  t.like((await client.ask('GET', '/kv?prefix=job-&limit=1')).body, { keys: ['job-200'] });
-});
+for (const [name, settings] of listCacheSettings()) {
+  test.serial(`the first page names the keys that follow a page of deleted ones, with ${name}`, async (t) => {
+    const { client } = await openClient(t, settings, numbered('job-', 100, 120));
+    t.is((await client.deletePrefix('job-1')).deleted, 100);
+    t.deepEqual((await client.ask('GET', '/kv?prefix=job-')).body, { keys: numbered('job-', 200, 20) });
+    t.like((await client.ask('GET', '/kv?prefix=job-&limit=1')).body, { keys: ['job-200'] });
+  });
 
-test.serial('a listing follows cursors through a range, in either direction', async (t) => {
-  const keys = numbered('k', 100, 300);
-  const { list, grpc } = await openClient(t, [...keys, '10', '9', 'l']);
-  t.deepEqual(await list({ prefix: 'k' }), keys);
-  t.deepEqual(await list({ prefix: 'k', reverse: true }), keys.toReversed());
-  t.deepEqual(await list({ start: 'k398', end: 'l' }), ['k398', 'k399']);
-  t.deepEqual(await list({ end: 'k101', reverse: true, limit: 2 }), ['k100', '9']);
-  t.deepEqual(await list({ end: 'k', values: true }), ['of 10', 'of 9']);
-  await t.throwsAsync(list({ start: 'b', end: 'a' }), { instanceOf: ListRefusedError, message: /swap them/ });
-  const request = { end: 'k', reverse: true, values: true, limit: 1 };
-  const page = (await grpc.call('List', request)) as { readonly cursor: string };
-  t.like(page, { entries: [{ key: '9', value: '"of 9"' }] });
-  t.like(await grpc.call('List', { ...request, cursor: page.cursor }), { entries: [{ key: '10' }] });
-  t.like(await grpc.call('List', { limit: 1_000_000 }), { status: 'INVALID_ARGUMENT' });
-});
+  test.serial(`a listing follows cursors through a range, in either direction, with ${name}`, async (t) => {
+    const keys = numbered('k', 100, 300);
+    const { list, grpc } = await openClient(t, settings, [...keys, '10', '9', 'l']);
+    t.deepEqual(await list({ prefix: 'k' }), keys);
+    t.deepEqual(await list({ prefix: 'k', reverse: true }), keys.toReversed());
+    t.deepEqual(await list({ start: 'k398', end: 'l' }), ['k398', 'k399']);
+    t.deepEqual(await list({ end: 'k101', reverse: true, limit: 2 }), ['k100', '9']);
+    t.deepEqual(await list({ end: 'k', values: true }), ['of 10', 'of 9']);
+    await t.throwsAsync(list({ start: 'b', end: 'a' }), {
+      instanceOf: ListRefusedError,
+      message: /swap them/,
+    });
+    const request = { end: 'k', reverse: true, values: true, limit: 1 };
+    const page = (await grpc.call('List', request)) as { readonly cursor: string };
+    t.like(page, { entries: [{ key: '9', value: '"of 9"' }] });
+    t.like(await grpc.call('List', { ...request, cursor: page.cursor }), { entries: [{ key: '10' }] });
+    t.like(await grpc.call('List', { limit: 1_000_000 }), { status: 'INVALID_ARGUMENT' });
+  });
 
-test.serial(
-  'deleting a prefix deletes all its keys and no other, and an empty prefix is refused',
-  async (t) => {
-    const { client, grpc, list } = await openClient(t, [
-      ...numbered('a/', 0, 300),
-      ...numbered('b/', 0, 150),
-      'a',
-      'c/1',
-    ]);
-    t.is((await client.get('a/1')).status, 200);
-    t.like(await client.deletePrefix('a/'), { status: 200, deleted: 300, body: { deleted: 300 } });
-    t.is((await client.get('a/1')).status, 404, 'the cache has forgotten it');
-    t.deepEqual((await client.ask('DELETE', '/kv?prefix=b/')).body, { status: 'success', deleted: 150 });
-    t.is(String(((await grpc.call('DeletePrefix', { prefix: 'c/' })) as { deleted: unknown }).deleted), '1');
-    t.is((await client.ask('DELETE', '/kv')).status, 400);
-    t.like(await client.deletePrefix(''), { status: 400, deleted: 0 });
-    t.like(await grpc.call('DeletePrefix', {}), { status: 'INVALID_ARGUMENT' });
-    t.like(await grpc.call('Delete', {}), { status: 'INVALID_ARGUMENT', why: 'the key is empty' });
-    t.deepEqual(await list({}), ['a']);
-  },
-);
+  test.serial(
+    `deleting a prefix deletes all its keys and no other, and an empty prefix is refused, with ${name}`,
+    async (t) => {
+      const { client, grpc, list } = await openClient(t, settings, [
+        ...numbered('a/', 0, 300),
+        ...numbered('b/', 0, 150),
+        'a',
+        'c/1',
+      ]);
+      t.is((await client.get('a/1')).status, 200);
+      t.like(await client.deletePrefix('a/'), { status: 200, deleted: 300, body: { deleted: 300 } });
+      t.is((await client.get('a/1')).status, 404, 'the cache has forgotten it');
+      t.deepEqual((await client.ask('DELETE', '/kv?prefix=b/')).body, { status: 'success', deleted: 150 });
+      t.is(
+        String(((await grpc.call('DeletePrefix', { prefix: 'c/' })) as { deleted: unknown }).deleted),
+        '1',
+      );
+      t.is((await client.ask('DELETE', '/kv')).status, 400);
+      t.like(await client.deletePrefix(''), { status: 400, deleted: 0 });
+      t.like(await grpc.call('DeletePrefix', {}), { status: 'INVALID_ARGUMENT' });
+      t.like(await grpc.call('Delete', {}), { status: 'INVALID_ARGUMENT', why: 'the key is empty' });
+      t.deepEqual(await list({}), ['a']);
+    },
+  );
+}
 
 test.serial('the response to a write has the version that a read then finds', async (t) => {
-  const { client, grpc } = await openClient(t, []);
+  const { client, grpc } = await openClient(t, {}, []);
   const writes = [
     () => client.create('k', 1),
     () => client.put('k', 2),
@@ -89,7 +102,7 @@ test.serial('the response to a write has the version that a read then finds', as
 });
 
 test.serial('a write can keep the expiry of the value that it replaces', async (t) => {
-  const { client, grpc } = await openClient(t, []);
+  const { client, grpc } = await openClient(t, {}, []);
   await client.put('k', 1, { ttlMs: 600_000 });
   const { expires, etag } = await client.get('k');
   t.truthy(expires);

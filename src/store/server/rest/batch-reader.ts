@@ -21,6 +21,7 @@ const MAX_BATCH_BYTES = 60 * 1024 * 1024;
 
 export interface BatchOptions<Entry> {
   readonly level: Level | undefined;
+  readonly skipsCache?: true;
   /** Called as soon as a result arrives, so that its value can leave the heap. */
   readonly toEntry: (key: Key, result: OperationResult) => Entry;
 }
@@ -29,6 +30,7 @@ interface PlannedRead {
   readonly operation: Operation;
   /** Undefined if the value may have any size. */
   readonly maxCharacters: number | undefined;
+  readonly skipsCache: true | undefined;
   readonly reservedBytes: number;
 }
 
@@ -81,7 +83,7 @@ export class BatchReader<Entry> {
   /** Takes the first unread keys, and at least one. */
   #planBatch(): Map<Key, PlannedRead> {
     const { spareBytes, maxValueBytes } = this.#queue.readBudget;
-    const { level } = this.#options;
+    const { level, skipsCache } = this.#options;
     const hasLimits = this.#queue.peers.listHellos().every(({ readLimits }) => readLimits);
     const room = Math.max(BATCH_BYTES, Math.min(spareBytes, MAX_BATCH_BYTES));
     const guess = Math.max(MIN_GUESS, Math.min(MAX_GUESS, Math.floor(BATCH_BYTES / this.#unreadKeys.size)));
@@ -98,7 +100,7 @@ export class BatchReader<Entry> {
       expectedTotal += hasLimits ? reservedBytes : Math.max(MIN_GUESS, this.#longestValue);
       reservedTotal += reservedBytes;
       if (batch.size > 0 && (expectedTotal > BATCH_BYTES || reservedTotal > room)) break;
-      batch.set(key, { operation, maxCharacters, reservedBytes });
+      batch.set(key, { operation, maxCharacters, skipsCache, reservedBytes });
     }
     return batch;
   }

@@ -38,8 +38,9 @@ type Scan = Extract<KeyPage, { kind: 'ok' }> & { readonly getResult: GetScanResu
 type Entry = Buffer | 'deleted' | 'failed';
 
 /**
- * Lists one page. Except at level `one`, a key whose newest version no quorum has shown is settled by a normal read,
- * which repairs it. Otherwise a later read could take back what the page showed or left out.
+ * Lists one page. A key whose newest version no quorum has shown is settled by a read, which repairs it. Otherwise
+ * a later read could take back what the page showed or left out. All reads skip the cache, since an outdated
+ * "not found" would hide a key that the scan has found.
  */
 export async function listPage(
   queue: RequestQueue,
@@ -48,10 +49,7 @@ export async function listPage(
 ): Promise<ListedPage | 'busy' | 'failed'> {
   const session = new ReadSession(queue, connection, timeoutMs);
   const deadline = performance.now() + (timeoutMs ?? Infinity);
-  const scan = await scanReplicas(
-    session,
-    level === 'one' ? listing : { ...listing, tombstones: 'undecided' },
-  );
+  const scan = await scanReplicas(session, listing, level);
   if (typeof scan === 'string') return scan;
 
   const toEntry = (key: Key, result: OperationResult): Entry => {
@@ -65,7 +63,7 @@ export async function listPage(
     return { key, needsRead, localRecord };
   });
   const keysToRead = scanned.filter(({ needsRead }) => needsRead).map(({ key }) => key);
-  const reader = new BatchReader(queue, session, keysToRead, { level, toEntry });
+  const reader = new BatchReader(queue, session, keysToRead, { level, toEntry, skipsCache: true });
 
   const entries = new Map<Key, Buffer>();
   let [bytes, lastBytes] = [0, 0];
@@ -94,14 +92,19 @@ export async function listPage(
   return { entries, next: scan.next };
 }
 
-async function scanReplicas(session: ReadSession, listing: RangeListing): Promise<Scan | 'busy' | 'failed'> {
+/** No key is disputed at level `one`, or with a capacity, where each repair would evict another value. */
+async function scanReplicas(
+  session: ReadSession,
+  listing: RangeListing,
+  level: Level | undefined,
+): Promise<Scan | 'busy' | 'failed'> {
   let scan: Scan | 'failed' | undefined;
   const outcome = await session.run({
     getBytes: () => (scan === undefined ? Math.min(listing.limit * LIMITS.keyBytes, MAX_KEY_CHARACTERS) : 0),
     listOpenReads: () => [],
     start: (runtime, onReply, remainingMs) =>
       runtime.list(
-        listing,
+        level === 'one' || runtime.hasCapacity ? listing : { ...listing, tombstones: 'undecided' },
         (page, getResult) => {
           scan = page.kind === 'ok' && getResult !== undefined ? { ...page, getResult } : 'failed';
           onReply();

@@ -7,6 +7,7 @@ import type { GetScanResult, KeyPage, RangeListing } from '../../../base/model/l
 import type { Operation, OperationResult } from '../../../base/model/operation.ts';
 import { type Tick, type Ticks, ticks } from '../../../base/model/time.ts';
 import type { WatchEvent } from '../../../base/model/watch-event.ts';
+import { hasCapacity } from '../../node/cache/cache-settings.ts';
 import type { Effects } from '../../node/effect.ts';
 import { GatedNode } from '../../node/identity/gated-node.ts';
 import type { Input } from '../../node/input.ts';
@@ -54,6 +55,8 @@ export interface RuntimeEnvironment {
   readonly onFailure: (error: Error) => void;
   /** Called when the receiver of a reply throws. The step goes on. */
   readonly onReplyError: (error: unknown) => void;
+  /** Called when a request gets its ID, before the node processes it. */
+  readonly onRequest?: ((request: RequestId) => void) | undefined;
   /** Records each input before the node processes it. */
   readonly flightRecorder?: FlightRecorder | undefined;
 }
@@ -76,6 +79,7 @@ export class Runtime implements Effects {
   /** The core node, wrapped in the protocol that claims its node ID at startup. */
   readonly gatedNode: GatedNode;
   readonly replicationFactor: number;
+  readonly hasCapacity: boolean;
   readonly #environment: RuntimeEnvironment;
   readonly #timers = new Timers<Timer>((timer) => this.#step({ kind: 'elapsed', now: this.#now, timer }));
   /** A plain `Map` would keep finished operations in memory for long at this rate of change. */
@@ -96,6 +100,7 @@ export class Runtime implements Effects {
   ) {
     this.#environment = environment;
     this.replicationFactor = options.settings.replicas;
+    this.hasCapacity = hasCapacity(options.settings);
     this.#systemOffset = options.time?.systemOffset ?? 0;
     this.#lastRequestId = start.requestIdBase;
     this.gatedNode = new GatedNode(options, start.bootedAt);
@@ -162,7 +167,7 @@ export class Runtime implements Effects {
   }
 
   /** Starts several independent reads in one step. Each waits for its replicas until the caller cancels it. */
-  readMany<Read extends Pick<BatchedRequest, 'operation' | 'maxCharacters'>>(
+  readMany<Read extends Pick<BatchedRequest, 'operation' | 'maxCharacters' | 'skipsCache'>>(
     reads: readonly Read[],
     onReply: (read: Read, result: OperationResult, oversize?: number) => void,
   ): CancelRequests {
@@ -171,6 +176,7 @@ export class Runtime implements Effects {
       request: this.#registerOperation((result, _, oversize) => onReply(read, result, oversize)),
       operation: read.operation,
       maxCharacters: read.maxCharacters,
+      skipsCache: read.skipsCache,
       timeouts,
     }));
     this.#step({ kind: 'requested-many', now: this.#now, requests });
@@ -310,6 +316,7 @@ export class Runtime implements Effects {
   /** IDs need only be unique within one boot, because replies to an earlier boot are never delivered. */
   #nextRequestId(): RequestId {
     this.#lastRequestId += 1;
+    this.#environment.onRequest?.(requestId(this.#lastRequestId));
     return requestId(this.#lastRequestId);
   }
 
