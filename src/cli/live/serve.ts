@@ -22,6 +22,8 @@ const ABORT_TIMEOUT_MS = 1_500;
  * supervisors and `cluster` kill a node.
  */
 const STOP_TIMEOUT_MS = 7_000;
+/** How long the process may outlive a node that has stopped cleanly. */
+const LINGER_MS = 500;
 /** The exit status that shells report for a process killed by SIGTERM. */
 const SIGTERM_STATUS = 128 + constants.signals.SIGTERM;
 
@@ -78,6 +80,8 @@ async function serveUntilStopped(
   exitWithin(STOP_TIMEOUT_MS, SIGTERM_STATUS);
   await Promise.race([server.close(), failed]);
   log.info({}, 'stopped');
+  // The exporter of traces may still wait for its collector.
+  exitWithin(LINGER_MS, EXIT.ok);
 }
 
 function rethrow(error: Error): never {

@@ -260,6 +260,7 @@ export class LiveNode {
         snapshot: (upTo, snapshot) => this.#groupCommit.snapshot(upTo, snapshot),
         note: (note) => this.#handleNote(note),
         onReplyError: this.#logReplyError,
+        onRequest: this.#options.tracing?.onRequest,
         onFailure: (error) => this.fail(error),
       },
     );

@@ -9,6 +9,7 @@ import { getAdvertisedAddress, isLoopback, splitAddress } from './address.ts';
 import { AdvertisedAddressCheck } from './advertised-address.ts';
 import { AtomicService } from './atomic/atomic-service.ts';
 import { createAtomicHandlers } from './atomic/grpc.ts';
+import { BODY_LIMIT } from './atomic/routes.ts';
 import { ClockMonitor } from './clock-monitor.ts';
 import { handleLegacyNodeRoute } from './compat/legacy-node-routes.ts';
 import { type Configuration, checkAccessSettings } from './configuration.ts';
@@ -16,9 +17,9 @@ import { FaultInjection } from './fault-injection/fault-injection.ts';
 import { CHANNEL_OPTIONS } from './grpc/dialer.ts';
 import { type Frame, loadTalkMethod } from './grpc/frame.ts';
 import { createHealthHandlers, loadHealthService } from './grpc/health.ts';
+import { limitClientRequests } from './grpc/request-limit.ts';
 import { createStoreHandlers, loadStoreService } from './grpc/store.ts';
 import { HttpClient } from './http-client.ts';
-import { LIMITS } from './limits.ts';
 import { LiveNode, type LiveNodeOptions } from './live-node.ts';
 import type { Log } from './log.ts';
 import { getMemoryLimit, MemoryLimit } from './memory-limit.ts';
@@ -76,7 +77,7 @@ export async function openServer(configuration: Configuration, log: Log): Promis
   const faultInjection = faultOptionsJson === undefined ? undefined : FaultInjection.parse(faultOptionsJson);
   const httpClient = new HttpClient({ tokens, tls });
   // Its packages may be missing, which must show before the folder is locked.
-  const openTracing = await loadTracing(configuration);
+  const openTracing = await loadTracing(configuration, log);
 
   const folder = await DataFolder.open({ ...configuration, path: configuration.data });
   const tracing = openTracing?.(folder.nodeId);
@@ -157,10 +158,10 @@ interface Servers {
 
 function createServers({ configuration: { requestTimeoutMs, maxValueBytes }, tls, log }: Services): Servers {
   const httpServer = createHttpServer(requestTimeoutMs);
-  const peerServer = new GrpcServer(CHANNEL_OPTIONS);
-  const clientServer = new GrpcServer({
-    'grpc.max_receive_message_length': Math.max(maxValueBytes, LIMITS.transactionBytes) + GRPC_ENVELOPE_BYTES,
-  });
+  const maxRequestBytes = Math.max(maxValueBytes, BODY_LIMIT.maxBytes) + GRPC_ENVELOPE_BYTES;
+  const interceptors = [limitClientRequests(maxRequestBytes, loadTalkMethod().path)];
+  const peerServer = new GrpcServer({ ...CHANNEL_OPTIONS, interceptors });
+  const clientServer = new GrpcServer({ 'grpc.max_receive_message_length': maxRequestBytes });
   const handlers: Servers['handlers'] = {
     grpcPeers: createConnectionInjector(peerServer),
     grpcClients: createConnectionInjector(clientServer),
@@ -286,16 +287,17 @@ const OPEN_TELEMETRY_PACKAGES = ['exporter-trace-otlp-http', 'resources', 'sdk-t
   .join(' ');
 
 /** Loads the optional packages for tracing if `--otlp-endpoint` is set. Returns the function that starts it. */
-async function loadTracing({
-  otlpEndpoint,
-}: Configuration): Promise<((node: NodeId) => Tracing) | undefined> {
+async function loadTracing(
+  { otlpEndpoint }: Configuration,
+  log: Log,
+): Promise<((node: NodeId) => Tracing) | undefined> {
   if (otlpEndpoint === undefined) return undefined;
   const { openTelemetry } = await importOptional(
     () => import('./tracing/open-telemetry.ts'),
     '--otlp-endpoint',
     OPEN_TELEMETRY_PACKAGES,
   );
-  return (node) => openTelemetry(otlpEndpoint, node);
+  return (node) => openTelemetry(otlpEndpoint, node, log);
 }
 
 /** Returns a function that hands a socket to a gRPC server that has no port of its own. */

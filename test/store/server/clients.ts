@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { Agent, createServer, type RequestListener, request } from 'node:http';
+import { Agent as SecureAgent } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import type { ExecutionContext } from 'ava';
 
@@ -12,7 +13,11 @@ export interface HttpReply {
 
 const PAUSE_MS = 30;
 
-const agent = new Agent({ keepAlive: true, maxSockets: 64 });
+const AGENT_OPTIONS = { keepAlive: true, maxSockets: 64 };
+const plainAgent = new Agent(AGENT_OPTIONS);
+
+/** For `https` URLs whose certificate is signed by `ca`. */
+export const createSecureAgent = (ca: Buffer): Agent => new SecureAgent({ ...AGENT_OPTIONS, ca });
 
 /** Sends one request. It never rejects: a broken connection results in status 0. */
 export function send(
@@ -20,6 +25,7 @@ export function send(
   url: string,
   body?: string | undefined,
   headers: Readonly<Record<string, string>> = {},
+  agent: Agent = plainAgent,
 ): Promise<HttpReply> {
   return new Promise((resolve) => {
     const broken = () => resolve({ status: 0, body: '', headers: {} });

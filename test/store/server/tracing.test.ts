@@ -9,7 +9,7 @@ import type { Message } from '../../../src/store/node/message.ts';
 import { tracesUrl } from '../../../src/store/server/tracing/open-telemetry.ts';
 import { listRequestReferences } from '../../../src/store/server/tracing/tracing.ts';
 import { listen, send } from './clients.ts';
-import { openLoneServer } from './lone-server.ts';
+import { createRecordingLog, openLoneServer, openReplicas } from './lone-server.ts';
 import { freePorts, Running, until } from './running.ts';
 import { StoreClient } from './store-client.ts';
 
@@ -175,6 +175,55 @@ test.serial('a gRPC watch that is refused has a span with its status', async (t)
   t.like(await waitForSpan('orrery.v1.Store/Watch'), {
     attributes: { 'rpc.grpc.status_code': status.INVALID_ARGUMENT },
   });
+});
+
+test.serial('what a shared timer sends stays in the trace of its own request', async (t) => {
+  const { otlpEndpoint, exported } = await openCollector(t);
+  const servers = await openReplicas(t, 3, { otlpEndpoint });
+  // The replica that is asked first stays silent, so that a timer asks the other one.
+  const asked = new Set<number>();
+  for (const { node } of servers.slice(1))
+    node.mesh.filterMessage = (message) =>
+      message.kind !== 'fetch' || asked.has(message.request) ? message : void asked.add(message.request);
+  const traceIds = [...'123456'].map((digit) => digit.repeat(32));
+  await Promise.all(
+    traceIds.map((id) =>
+      send('GET', `http://${servers[0].address}/kv/${id}`, undefined, {
+        traceparent: `00-${id}-${'1'.repeat(16)}-01`,
+      }),
+    ),
+  );
+  await Promise.all(servers.map(({ close }) => close()));
+  t.deepEqual(exported.flatMap(({ name, traceId }) => (name === 'fetch' ? traceId : [])).sort(), traceIds);
+});
+
+test.serial('failed exports are logged once', async (t) => {
+  let exportCount = 0;
+  const collector = await listen(t, (_, response) => {
+    exportCount += 1;
+    response.writeHead(401).end();
+  });
+  const log = createRecordingLog();
+  const { address, close } = await openLoneServer(t, { otlpEndpoint: `http://${collector}` }, log);
+  await until(
+    'a second export',
+    async () => exportCount > 1 || void (await send('GET', `http://${address}/nodes`)),
+  );
+  await close();
+  t.deepEqual(
+    log.lines.filter((line) => line.includes('traces')),
+    ['warn cannot export traces: check --otlp-endpoint {"why":"Unauthorized"}'],
+  );
+});
+
+test.serial('a node stops cleanly while its collector hangs', async (t) => {
+  const collector = await listen(t, () => {});
+  const address = `127.0.0.1:${await freePorts(1)}`;
+  const node = new Running(['serve', '--listen', address, '--otlp-endpoint', `http://${collector}`]);
+  t.teardown(() => node.stop('SIGKILL'));
+  await node.says('listening');
+  await send('GET', `http://${address}/nodes`);
+  t.is(await node.stop(), 0);
 });
 
 for (const [endpoint, url] of [

@@ -42,8 +42,8 @@ export interface AtomicContext {
 type Handle = Route<AtomicContext>['handle'];
 
 export const BODY_LIMIT = {
-  // With room for one key and its fields, so that each value that a transaction has written can be restored.
-  maxBytes: LIMITS.transactionBytes + 16 * LIMITS.keyBytes,
+  // With room to check, read and write each of the longest keys, and as much again for the other fields.
+  maxBytes: LIMITS.transactionBytes + 4 * LIMITS.keysPerTransaction * LIMITS.keyBytes,
   detail: `the body is larger than ${LIMITS.transactionBytes} bytes: split the transaction, or use smaller values`,
 };
 

@@ -37,6 +37,8 @@ export interface ClientConnection {
 /** A client request that has not been answered yet. */
 interface QueuedRequest {
   readonly operation: Operation;
+  /** Both run in the tracing span of the request, whichever timer or message calls them. */
+  readonly startAttempt: () => boolean;
   readonly reply: ReplyHandler;
   readonly connection: ClientConnection | undefined;
   /** As `performance.now()` times. */
@@ -84,7 +86,7 @@ export class RequestQueue {
   /**
    * @param getRuntime returns undefined while the node is not serving
    * @param attemptTimeoutMs the timeout of a single attempt
-   * @param bindToTrace keeps an attempt that starts later in the tracing span of its request
+   * @param bindToTrace keeps later attempts, and what follows a reply, in the tracing span of their request
    */
   constructor(
     getRuntime: () => Runtime | undefined,
@@ -129,7 +131,8 @@ export class RequestQueue {
     const ticket = this.#lastTicket;
     this.#pending.set(ticket, {
       operation,
-      reply,
+      startAttempt: this.#bindToTrace(() => this.#startAttempt(ticket)),
+      reply: this.#bindToTrace(reply),
       connection,
       receivedAt: now,
       deadline,
@@ -166,7 +169,7 @@ export class RequestQueue {
       clientTimeoutMs === undefined ? undefined : ticks(Math.max(0, Math.floor(clientTimeoutMs)));
     const runtime = this.#getRuntime();
     if (runtime === undefined || this.#isClosed) onReply({ kind: 'failed', reason: 'unavailable' });
-    else runtime.list(listing, onReply, timeout);
+    else runtime.list(listing, this.#bindToTrace(onReply), timeout);
   }
 
   /** Rejects new requests and waits up to `timeoutMs` for pending ones. Any that remain get no reply. */
@@ -182,8 +185,8 @@ export class RequestQueue {
   }
 
   #enqueueAttempt(ticket: number): void {
-    if (this.#pending.get(ticket) !== undefined)
-      this.#concurrencyLimit.run(this.#bindToTrace(() => this.#startAttempt(ticket)));
+    const queued = this.#pending.get(ticket);
+    if (queued !== undefined) this.#concurrencyLimit.run(queued.startAttempt);
   }
 
   /** Starts one attempt. Returns false if the request was answered or rescheduled instead. */

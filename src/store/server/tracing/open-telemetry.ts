@@ -1,16 +1,21 @@
-import { AsyncLocalStorage, AsyncResource } from 'node:async_hooks';
+import { AsyncLocalStorage } from 'node:async_hooks';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Context, Span } from '@opentelemetry/api';
 import { ROOT_CONTEXT, SpanKind, SpanStatusCode, TraceFlags, trace } from '@opentelemetry/api';
 import { OTLPTraceExporter } from '@opentelemetry/exporter-trace-otlp-http';
 import { detectResources, envDetector, resourceFromAttributes } from '@opentelemetry/resources';
-import { BasicTracerProvider, BatchSpanProcessor } from '@opentelemetry/sdk-trace-base';
+import { BasicTracerProvider, BatchSpanProcessor, type SpanExporter } from '@opentelemetry/sdk-trace-base';
 import { Lru } from '../../../base/lib/lru.ts';
 import type { NodeId } from '../../../base/model/ids.ts';
 import type { Message } from '../../node/message.ts';
+import { getErrorCode } from '../error-details.ts';
+import type { Log } from '../log.ts';
 import type { ServerSpan, SpanResult, TraceContext, Tracing } from './tracing.ts';
 import { listRequestReferences } from './tracing.ts';
 
 const EXPORT_INTERVAL_MS = 1_000;
+/** The exporter retries for ten seconds, which is longer than a node may take to stop. */
+const FLUSH_TIMEOUT_MS = 2_000;
 const TRACES_PATH = '/v1/traces';
 /** Matches a `traceparent` header: version, trace ID, span ID and flags (W3C Trace Context, §3.2). */
 const TRACEPARENT = /^00-([0-9a-f]{32})-([0-9a-f]{16})-([0-9a-f]{2})$/;
@@ -18,8 +23,8 @@ const TRACEPARENT = /^00-([0-9a-f]{32})-([0-9a-f]{16})-([0-9a-f]{2})$/;
 const LIMITS = { entries: 10_000, bytes: Number.POSITIVE_INFINITY };
 
 /** Implements `Tracing` with OpenTelemetry. `endpoint` is the URL of an OTLP/HTTP collector. */
-export function openTelemetry(endpoint: string, node: NodeId): Tracing {
-  const exporter = new OTLPTraceExporter({ url: tracesUrl(endpoint) });
+export function openTelemetry(endpoint: string, node: NodeId, log: Log): Tracing {
+  const exporter = withFailureLog(new OTLPTraceExporter({ url: tracesUrl(endpoint) }), log);
   const defaultAttributes = { 'service.name': 'orrery', 'service.instance.id': String(node) };
   const provider = new BasicTracerProvider({
     // OTEL_SERVICE_NAME and OTEL_RESOURCE_ATTRIBUTES override the defaults.
@@ -27,7 +32,7 @@ export function openTelemetry(endpoint: string, node: NodeId): Tracing {
     spanProcessors: [new BatchSpanProcessor(exporter, { scheduledDelayMillis: EXPORT_INTERVAL_MS })],
   });
   const tracer = provider.getTracer('orrery');
-  const currentSpan = new AsyncLocalStorage<Span>();
+  const currentSpan = new AsyncLocalStorage<Span | undefined>();
   /** The spans of the requests that this node coordinates, by request ID. */
   const coordinatorSpans = new Lru<number, Span>(LIMITS);
   /** The `traceparent` of requests that other nodes coordinate, keyed by `node/request`. */
@@ -54,11 +59,9 @@ export function openTelemetry(endpoint: string, node: NodeId): Tracing {
         replicaSpans.delete(key);
         return [];
       }
-      // Later phases of a request are triggered by peer messages, outside of the client's async context.
-      const span = currentSpan.getStore() ?? coordinatorSpans.peek(request);
-      if (span === undefined) return [];
-      coordinatorSpans.put(request, span, 0);
-      return [{ request, traceparent: formatTraceparent(span) }];
+      // The async context says nothing here: timers and disk writes are shared by many requests.
+      const span = coordinatorSpans.peek(request);
+      return span === undefined ? [] : [{ request, traceparent: formatTraceparent(span) }];
     });
 
   // A request whose trace context has arrived starts a replica span.
@@ -78,11 +81,38 @@ export function openTelemetry(endpoint: string, node: NodeId): Tracing {
     runInServerSpan,
     onSend,
     onReceive,
-    bind: (callback) => AsyncResource.bind(callback),
+    bind: (callback) => {
+      const span = currentSpan.getStore();
+      return (...args) => currentSpan.run(span, callback, ...args);
+    },
+    onRequest: (request) => {
+      const span = currentSpan.getStore();
+      if (span !== undefined) coordinatorSpans.put(request, span, 0);
+    },
     onTraceContext: (from, { request, traceparent }) =>
       remoteParents.put(`${from}/${request}`, traceparent, 0),
     // An unreachable collector must not make the shutdown of the node fail.
-    close: () => provider.shutdown().catch(() => {}),
+    close: () =>
+      Promise.race([provider.shutdown().catch(() => {}), sleep(FLUSH_TIMEOUT_MS, undefined, { ref: false })]),
+  };
+}
+
+/** Logs the first of a series of failed exports. The SDK itself reports none. */
+function withFailureLog(exporter: SpanExporter, log: Log): SpanExporter {
+  let isFailing = false;
+  return {
+    export: (spans, onResult) =>
+      exporter.export(spans, (result) => {
+        const { error } = result;
+        if (error !== undefined && !isFailing)
+          log.warn(
+            { why: error.message || getErrorCode(error) },
+            'cannot export traces: check --otlp-endpoint',
+          );
+        isFailing = error !== undefined;
+        onResult(result);
+      }),
+    shutdown: () => exporter.shutdown(),
   };
 }
 

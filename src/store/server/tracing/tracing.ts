@@ -32,14 +32,18 @@ export interface Tracing {
   /** Starts a span and runs `callback` in it, with any async work. Returns a function that ends it. */
   readonly runInServerSpan: (span: ServerSpan, callback: () => void) => (result: SpanResult) => void;
   /** Binds `callback` to the current span, so that it can be called later from another context. */
-  readonly bind: <Result>(callback: () => Result) => () => Result;
+  readonly bind: <Args extends unknown[], Result>(
+    callback: (...args: Args) => Result,
+  ) => (...args: Args) => Result;
+  /** Assigns the messages with this request ID to the current span, if there is one. */
+  readonly onRequest: (request: RequestId) => void;
   /** Called before a message is sent. Returns the trace contexts to send ahead of it. */
   readonly onSend: (to: NodeId, message: Message) => readonly TraceContext[];
   /** Called when a trace context arrives from a peer. */
   readonly onTraceContext: (from: NodeId, context: TraceContext) => void;
   /** Called when a message arrives from a peer. */
   readonly onReceive: (from: NodeId, message: Message) => void;
-  /** Flushes the remaining spans. */
+  /** Flushes the remaining spans, but waits only briefly for the collector. */
   readonly close: () => Promise<void>;
 }
 
