@@ -6,7 +6,6 @@ import test, { type ExecutionContext } from 'ava';
 import { STORAGES } from '../../../src/store/server/storage/engine.ts';
 import { application, temporaryFolder } from '../../cli/application.ts';
 import { buildReleased } from './build-released.ts';
-import { send } from './clients.ts';
 import { HOUR_MS, waitForClockWarnings, writeExpiringState } from './expiring-state.ts';
 import { until } from './running.ts';
 import { openShippedCluster, type ShippedCluster, THREE } from './shipped-cluster.ts';
@@ -14,14 +13,14 @@ import { openShippedCluster, type ShippedCluster, THREE } from './shipped-cluste
 const QUERIES = ['level=quorum', 'level=linearizable', 'level=cas', `ttl_ms=${HOUR_MS}`];
 
 /** Writes at each node. Each key is written once, so that no later write hides a loss, and every fifth is deleted. */
-function startLoad(t: ExecutionContext, { address }: ShippedCluster) {
+function startLoad(t: ExecutionContext, { sendTo }: ShippedCluster) {
   const expected = new Map<string, number | undefined>();
   const committed: string[] = [];
   const counts = THREE.map(() => 0);
   let isOver = false;
   const writers = THREE.map(async (index) => {
     const succeeds = async (method: string, path: string, body?: object) =>
-      (await send(method, `http://${address(index)}${path}`, JSON.stringify(body))).status === 200;
+      (await sendTo(index, method, path, JSON.stringify(body))).status === 200;
     for (let value = 0; !isOver; value += 1) {
       await sleep(10);
       const key = `${index}-${value}`;
@@ -44,46 +43,51 @@ function startLoad(t: ExecutionContext, { address }: ShippedCluster) {
   return { expected, committed, stop, waitForWrites };
 }
 
-for (const version of ['0.6.0', '0.7.0', '0.8.0', '0.9.0'] as const)
-  for (const storage of STORAGES)
-    test.serial(
-      `${storage}: an upgrade from ${version} under load, its rollback and a second upgrade lose nothing`,
-      async (t) => {
-        const released = buildReleased(version);
-        const cluster = await openShippedCluster(t, ['--storage', storage]);
-        await cluster.startAll(released);
-        const { members } = await cluster.getJson(0, '/ring');
-        const state = await writeExpiringState(t, cluster, 'old');
-        const load = startLoad(t, cluster);
-        const checkWrites = async () => {
-          const [expected, committed] = [[...load.expected], [...load.committed]];
-          for (const index of THREE) {
-            const found = await cluster.listValues(index);
-            t.deepEqual(
-              expected.filter(([key, value]) => found.get(key) !== value),
-              [],
-            );
-          }
-          for (const key of committed)
-            t.like(await cluster.call(0, 'GET', `/txn/kv/${key}`), { status: 200 });
-          await state.checkAll();
-        };
-        await load.waitForWrites();
-        for (const program of [application, released, application]) {
-          for (const index of THREE) {
-            await cluster.restart(index, program);
-            await load.waitForWrites();
-          }
-          await checkWrites();
+const UPGRADES = [
+  ...(['0.6.0', '0.7.0', '0.8.0', '0.9.0', '0.10.0'] as const).flatMap((version) =>
+    STORAGES.map((storage) => ({ version, storage, hasTls: false })),
+  ),
+  { version: '0.10.0', storage: 'log', hasTls: true } as const,
+];
+
+for (const { version, storage, hasTls } of UPGRADES)
+  test.serial(
+    `${storage}${hasTls ? ' with TLS' : ''}: an upgrade from ${version} under load, its rollback and a second upgrade lose nothing`,
+    async (t) => {
+      const released = buildReleased(version);
+      const cluster = await openShippedCluster(t, ['--storage', storage], { hasTls });
+      await cluster.startAll(released);
+      const { members } = await cluster.getJson(0, '/ring');
+      const state = await writeExpiringState(t, cluster, 'old');
+      const load = startLoad(t, cluster);
+      const checkWrites = async () => {
+        const [expected, committed] = [[...load.expected], [...load.committed]];
+        for (const index of THREE) {
+          const found = await cluster.listValues(index);
+          t.deepEqual(
+            expected.filter(([key, value]) => found.get(key) !== value),
+            [],
+          );
         }
-        await load.stop();
-        await cluster.stopAll();
-        await cluster.startAll();
+        for (const key of committed) t.like(await cluster.call(0, 'GET', `/txn/kv/${key}`), { status: 200 });
+        await state.checkAll();
+      };
+      await load.waitForWrites();
+      for (const program of [application, released, application]) {
+        for (const index of THREE) {
+          await cluster.restart(index, program);
+          await load.waitForWrites();
+        }
         await checkWrites();
-        t.like(await cluster.getJson(0, '/ring'), { members });
-        t.log(`${load.expected.size} acknowledged writes, ${load.committed.length} transactions`);
-      },
-    );
+      }
+      await load.stop();
+      await cluster.stopAll();
+      await cluster.startAll();
+      await checkWrites();
+      t.like(await cluster.getJson(0, '/ring'), { members });
+      t.log(`${load.expected.size} acknowledged writes, ${load.committed.length} transactions`);
+    },
+  );
 
 test.serial(
   "after corrected clocks, an upgrade from 0.6.0 and the manual's rollback keep all values",

@@ -4,7 +4,6 @@ import type { ExecutionContext } from 'ava';
 import { Client } from '../../../src/store/client/client.ts';
 import { application, temporaryFolder } from '../../cli/application.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
-import { send } from './clients.ts';
 import { openManualCluster } from './manual-cluster.ts';
 import { Running, until } from './running.ts';
 
@@ -18,8 +17,14 @@ const SETTINGS = Object.fromEntries(
 export type ShippedCluster = Awaited<ReturnType<typeof openShippedCluster>>;
 
 /** Three nodes with the settings of the systemd example, whose system clocks a test can set. None is started yet. */
-export async function openShippedCluster(t: ExecutionContext, flags: readonly string[] = []) {
-  const { address, data, get, put, waitForOwners, wipe } = await openManualCluster(t);
+export async function openShippedCluster(
+  t: ExecutionContext,
+  flags: readonly string[] = [],
+  { hasTls = false } = {},
+) {
+  const { address, data, ca, tlsFlags, sendTo, get, put, waitForOwners, wipe } = await openManualCluster(t, {
+    hasTls,
+  });
   const clockFile = join(temporaryFolder(t), 'clock');
   const setClocks = (wrongMs: number): void => {
     writeFileSync(`${clockFile}.next`, `${wrongMs}`);
@@ -41,7 +46,7 @@ export async function openShippedCluster(t: ExecutionContext, flags: readonly st
   });
   const start = async (index: number, program = application) => {
     const node = new Running(
-      ['serve', '--listen', address(index), '--data', data(index), ...flags],
+      ['serve', '--listen', address(index), '--data', data(index), ...tlsFlags, ...flags],
       environment,
       program,
     );
@@ -73,11 +78,11 @@ export async function openShippedCluster(t: ExecutionContext, flags: readonly st
     headers?: Record<string, string>,
   ) =>
     until(`a reply to ${method} ${path}`, async () => {
-      const reply = await send(method, `http://${address(index)}${path}`, JSON.stringify(body), headers);
+      const reply = await sendTo(index, method, path, JSON.stringify(body), headers);
       return [0, 503].includes(reply.status) ? undefined : { ...reply, json: JSON.parse(reply.body) };
     });
   const listValues = async (index: number) => {
-    const client = new Client({ nodes: [address(index)], timeoutMs: 30_000 });
+    const client = new Client({ nodes: [address(index)], timeoutMs: 30_000, ...(ca && { ca: String(ca) }) });
     const found = new Map<string, unknown>();
     for await (const { key, value } of client.list({ values: true })) found.set(key, value);
     await client.close();
@@ -94,6 +99,7 @@ export async function openShippedCluster(t: ExecutionContext, flags: readonly st
   return {
     address,
     data,
+    sendTo,
     get,
     put,
     wipe,
