@@ -4,7 +4,7 @@ import { simulatorLimits, storeLimits } from './tables/limits.ts';
 import { memberTable } from './tables/members.ts';
 import { raceRuleTable } from './tables/race-rules.ts';
 import { controllerTable, parameterTable, routeTable } from './tables/routes.ts';
-import { faultTable, fieldTable } from './tables/scenario-fields.ts';
+import { faultTable, fieldTable, settingsTable } from './tables/scenario-fields.ts';
 
 /** Tables that pages take from the code, by the name in `<!-- name:begin -->` and `<!-- name:end -->`. */
 const TABLES: Readonly<Record<string, () => string>> = {
@@ -15,7 +15,7 @@ const TABLES: Readonly<Record<string, () => string>> = {
   'network-fields': () => fieldTable('network'),
   'workload-fields': () => fieldTable('workload'),
   'swarm-fields': () => fieldTable('swarm'),
-  'settings-fields': () => fieldTable('settings'),
+  'settings-fields': settingsTable,
   'fault-fields': faultTable,
   'partition-shapes': partitionTable,
   profiles: profileTable,

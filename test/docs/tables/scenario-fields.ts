@@ -4,6 +4,7 @@ import { MAX_HOST_COUNT } from '../../../src/sim/scenario/file/cluster-fields.ts
 import { createEntrySchemas } from '../../../src/sim/scenario/file/fault-field.ts';
 import { createOutline, type Outline, type OutlineField } from '../../../src/sim/scenario/file/outline.ts';
 import { API_FIELDS } from '../../../src/sim/scenario/store-api.ts';
+import { resolveSettings } from '../../../src/store/node/profiles.ts';
 import { code, plain, table } from './table.ts';
 
 const HEAD = ['field', 'meaning', 'allowed', 'default'];
@@ -31,6 +32,40 @@ export function fieldTable(below?: string): string {
       API_FIELDS.includes(field.name) ? [rowOf(field, '')] : rowsOf(field, ''),
     ),
   );
+}
+
+/** The settings of the store. Their defaults are not in the schema, because they depend on the profile. */
+export function settingsTable(): string {
+  const all = fieldsOf(createOutline(createFileSchema(MAX_HOST_COUNT)));
+  const { value } = must(
+    all.find(({ name }) => name === 'settings'),
+    'the field settings',
+  );
+  return table(
+    HEAD,
+    fieldsOf(value).map((field) => [
+      code(field.name),
+      plain(field.helpText),
+      allowedIn(field),
+      formatDefaults(field.name),
+    ]),
+  );
+}
+
+/** The default of the profile `drill`, and then those of other profiles that differ from it. */
+function formatDefaults(name: string): string {
+  const format = (profile: 'drill' | 'lan' | 'classic'): string => {
+    const defaults = {
+      bootLikeServer: false,
+      runLikeServer: false,
+      ...resolveSettings({ profile, settings: {} }),
+    };
+    const value: unknown = must(Reflect.get(defaults, name), `the default of ${name}`);
+    if (typeof value === 'boolean') return code(value ? 'on' : 'off');
+    return value === '' ? 'none' : show(value);
+  };
+  const others = (['lan', 'classic'] as const).filter((profile) => format(profile) !== format('drill'));
+  return [format('drill'), ...others.map((profile) => `${profile} ${format(profile)}`)].join(', ');
 }
 
 /** Each fault, and below it the fields that it takes. */
