@@ -88,3 +88,9 @@ export const FORGOTTEN: OperationResult = { kind: 'unknown', reason: 'timeout' }
 
 /** The definite failure that is returned when too few replicas are reachable. */
 export const UNAVAILABLE = { kind: 'failed', reason: 'unavailable' } as const satisfies OperationResult;
+
+/** What a scenario demands of the answer to one of its operations: its kind, and a deadline in ticks. */
+export interface ExpectedAnswer {
+  readonly answer?: 'ok' | 'failed';
+  readonly within?: number;
+}

@@ -22,7 +22,7 @@ export function checkExpectedReads(
     if (actualValue === expectedValue) continue;
     const key = requested[0]?.event.operation.key;
     const subject = key === undefined ? 'a read' : `a read of ${key}`;
-    const why = `${subject} should find ${expectedValue ?? 'nothing'}, and found ${formatValue(actualValue)}`;
+    const why = `${subject} should find ${formatValue(expectedValue)}, and found ${formatValue(actualValue)}`;
     // If no client wrote the expected value, as when shrinking has removed the write, the failure is of
     // another kind.
     const wrongValueKind = isWritten(trace, expectedValue) ? 'another value' : 'not written';
@@ -34,6 +34,7 @@ export function checkExpectedReads(
 }
 
 function formatValue(value: string | null | undefined): string {
+  if (value === '') return 'an empty value';
   return value === undefined ? 'no answer' : (value ?? 'nothing');
 }
 

@@ -6,7 +6,7 @@
 import { majorityOf } from '../../base/lib/numbers.ts';
 import { formatCount } from '../../base/lib/words.ts';
 import { type Key, type RequestId, requestId } from '../../base/model/ids.ts';
-import type { Operation } from '../../base/model/operation.ts';
+import type { ExpectedAnswer, Operation } from '../../base/model/operation.ts';
 import { judgeWorkload } from '../../check/calls/judge-workload.ts';
 import { checkNoFabricatedValue } from '../../check/consistency/no-fabricated-value.ts';
 import { outcomeCode } from '../../check/history/history.ts';
@@ -19,6 +19,7 @@ import { checkAlways } from '../../check/trace/always.ts';
 import { checkAvailability } from '../../check/trace/availability.ts';
 import { checkClients } from '../../check/trace/clients.ts';
 import { checkExercised } from '../../check/trace/exercised.ts';
+import { checkExpectedAnswers } from '../../check/trace/expected-answers.ts';
 import { checkExpectedReads } from '../../check/trace/expected-reads.ts';
 import { checkFullySimulated } from '../../check/trace/fully-simulated.ts';
 import { checkNoHang } from '../../check/trace/hangs.ts';
@@ -116,6 +117,7 @@ export const CHECKER_FUNCTIONS: Readonly<Record<CheckerName, (run: CheckerInput)
         : 2 * resolveSettings(scenario).operationTimeoutTicks,
     }),
   'expected-reads': ({ trace, scenario }) => checkExpectedReads(trace, expectedReads(scenario)),
+  'expected-answers': ({ trace, scenario }) => checkExpectedAnswers(trace, expectedAnswers(scenario)),
   counters: ({ trace }) => checkCounters(trace),
   availability: checkCompletedShare,
   'exact-replicas': ({ trace, scenario }) =>
@@ -197,6 +199,14 @@ export function expectedReads({ acts, grading }: Scenario): ReadonlyMap<RequestI
     if (act.expected !== null || act.absent === true) reads.set(requestId(act.request), act.expected);
   }
   return reads;
+}
+
+export function expectedAnswers({ acts }: Scenario): ReadonlyMap<RequestId, ExpectedAnswer> {
+  return new Map(
+    acts.flatMap((act) =>
+      act.kind === 'request' && act.expectedAnswer ? [[requestId(act.request), act.expectedAnswer]] : [],
+    ),
+  );
 }
 
 /** Returns the first number in an expectation. Without one, as in `holds`, no staleness is allowed. */

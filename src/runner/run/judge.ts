@@ -19,7 +19,7 @@ import { SERVICES_PLACEHOLDER } from '../../sim/scenario/services.ts';
 import { findAtomicWorkload } from '../../sim/scenario/workload.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { StoreTrace } from '../../store/checks/store-trace.ts';
-import { CHECKER_FUNCTIONS, expectedReads } from './checker-table.ts';
+import { CHECKER_FUNCTIONS, expectedAnswers, expectedReads } from './checker-table.ts';
 import { ClientHistory, chooseHistoryModel } from './client-history.ts';
 import { collectCalls } from './judge-calls.ts';
 import type { JudgedRow } from './judged-row.ts';
@@ -266,6 +266,7 @@ function listRequiredCheckers(scenario: Scenario, trace: StoreTrace): readonly C
   if (protocol?.file === SERVICES_PLACEHOLDER && (hasAssertions || !hasOtherJudge))
     checkers.push(...REQUIRED_SERVICE_CHECKERS);
   if (expectedReads(scenario).size > 0) checkers.push('expected-reads');
+  if (expectedAnswers(scenario).size > 0) checkers.push('expected-answers');
   if (ownChecker !== undefined) checkers.push(ownChecker);
   // Some of the store's checkers do not apply to a custom protocol.
   return [

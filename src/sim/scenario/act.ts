@@ -1,5 +1,5 @@
 import type { Ratio } from '../../base/lib/ratio.ts';
-import type { Operation } from '../../base/model/operation.ts';
+import type { ExpectedAnswer, Operation } from '../../base/model/operation.ts';
 import type { DiskState } from '../trace/crash-form.ts';
 import type { AimedFault } from './faults/aimed/aimed-fault.ts';
 import type { HostAction } from './faults/host-faults.ts';
@@ -63,6 +63,7 @@ export type Action =
       readonly expected: string | null;
       /** The read should find no value. Without this flag, a null `expected` means that the result is not checked. */
       readonly absent?: true;
+      readonly expectedAnswer?: ExpectedAnswer;
       /** The number of the host that receives the request. Defaults to a random live host. */
       readonly by?: number;
       /** For services: an additional client of the workload sends it, by the adapter or the routes. */

@@ -23,6 +23,7 @@ export const CHECKER_MEANINGS = {
   'all-answered':
     'a node that stays up answers every operation, if only with a failure; undecided if none succeeds',
   'expected-reads': 'a read returns the value that the scenario expects',
+  'expected-answers': 'an operation gets the answer that the scenario states, by its deadline',
   'exact-replicas': 'at the end each key is on its N replicas and nowhere else',
   'ring-agreement':
     'at the end all running nodes of a cluster see the same members, and none of another cluster',
@@ -93,6 +94,7 @@ export const UNCHECKED = 'unchecked';
 export const PROTOCOL_CHECKERS: readonly CheckerName[] = [
   'register',
   'expected-reads',
+  'expected-answers',
   'bounded-stall',
   'one-outcome',
   'no-fabricated-value',
@@ -115,6 +117,7 @@ export const PROTOCOL_CHECKERS: readonly CheckerName[] = [
 export const OWN_NODE_CHECKERS: readonly CheckerName[] = [
   'all-answered',
   'expected-reads',
+  'expected-answers',
   'no-fabricated-value',
   'one-outcome',
   'quorum-arithmetic',

@@ -1,6 +1,6 @@
 import test from 'ava';
 import { key as keyNamed } from '../../../src/base/model/ids.ts';
-import type { Level } from '../../../src/base/model/operation.ts';
+import type { ExpectedAnswer, Level } from '../../../src/base/model/operation.ts';
 import { ticks } from '../../../src/base/model/time.ts';
 import { identifyRow } from '../../../src/runner/explain/identity/failures.ts';
 import { Judge, type JudgedRun, judge } from '../../../src/runner/run/judge.ts';
@@ -186,6 +186,33 @@ test('expected values of reads are checked without an expectation of their own',
   t.is(kindOf('a', requested(1, 'read'), replied(1, 'failed unavailable')), 'no answer');
   t.is(kindOf(null, requested(1, 'read')), 'no answer');
   t.is(kindOf('a'), 'no answer', 'it was never asked');
+});
+
+test('a stated answer and its deadline are checked without an expectation of their own', (t) => {
+  const kindOf = (
+    expectedAnswer: ExpectedAnswer,
+    reply: string | undefined,
+    delay: number,
+    verb = 'create a',
+  ) => {
+    const operation = parseOperation(verb);
+    const action = { kind: 'request', at: 9, request: 1, operation, expected: null, expectedAnswer } as const;
+    const last = reply === undefined ? requested(2, 'read') : replied(1, reply);
+    const events = [
+      { ...requested(1, verb), tick: 9 },
+      { ...last, tick: 9 + delay },
+    ] as RareEvent[];
+    const { rows } = judge(createScenario({ actions: [action] }), events);
+    const row = rows.find(({ checker }) => checker === 'expected-answers');
+    return row?.witness?.kind ?? row?.verdict;
+  };
+  t.is(kindOf({ answer: 'ok', within: 12 }, 'ok a', 12), 'holds');
+  t.is(kindOf({ answer: 'ok', within: 12 }, 'ok a', 13), 'a late answer');
+  t.is(kindOf({ answer: 'ok' }, 'failed exists', 1), 'failed instead of ok');
+  t.is(kindOf({ within: 12 }, 'failed exists', 1), 'holds');
+  t.is(kindOf({ within: 12 }, undefined, 13), 'no answer');
+  t.is(kindOf({ within: 12 }, undefined, 11), 'undecided');
+  t.is(kindOf({ answer: 'ok' }, 'failed not-found', 1, 'update a'), 'not prepared by earlier writes');
 });
 
 test('equal failures with other ticks, keys and nodes have the same fingerprint', (t) => {

@@ -14,7 +14,6 @@ export const HARMLESS_MUTANTS: Readonly<Record<string, string>> = {
   "Coordinator.begin: delete if (operation.kind === 'cas') throw new Error('compare-and-set needs consensus, which this node lacks');":
     'the assignment has no compare-and-set',
   'Coordinator.begin: delete this.send(pending);': 'the first resend delivers the request',
-  'Coordinator.addVote: delete this.finish(pending);': 'the same votes decide at the timeout',
   'Coordinator.tick: use > in age >= settings.operationTimeoutTicks': 'the timeout is one tick longer',
   'Coordinator.tick: negate age > 0 && age % settings.resendIntervalTicks === 0':
     'requests are resent more often',
@@ -22,13 +21,7 @@ export const HARMLESS_MUTANTS: Readonly<Record<string, string>> = {
   'Coordinator.tick: use !== in age % settings.resendIntervalTicks === 0': 'requests are resent more often',
   'Coordinator.tick: delete this.send(pending);': 'resends are optional: a lost request times out',
   'Coordinator.finish: delete this.pending.delete(request);':
-    'it wastes memory and messages, but Orrery ignores a second reply',
-  'hasQuorum: use > in all.filter(({ entry }) => entry !== undefined).length >= settings.readQuorum':
-    'a read waits for the third vote or the timeout',
-  'hasQuorum: use === in entry !== undefined':
-    'tolerated: until new replicas have their copies, more reads answer not-found, within the allowed staleness',
-  'decideWrite: use <= in votes.size < replicas.length':
-    'a refused write is answered as unknown, which says less but is never false',
+    'it wastes memory and messages, but Orrery only warns of a second reply',
   'Stabilizer.tick: delete if (this.node.now() % STABILIZE_INTERVAL_TICKS !== 0) return;':
     'copies are sent in every tick',
   'Stabilizer.tick: negate this.node.now() % STABILIZE_INTERVAL_TICKS !== 0':

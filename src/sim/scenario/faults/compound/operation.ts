@@ -31,7 +31,7 @@ export const operation = defineCompoundFault({
   helpText: 'a client sends one request',
   fields: defineFields,
   expand: ({ at, operation: fields }) => {
-    const { by: coordinator, expect, request = UNNUMBERED_REQUEST } = fields;
+    const { by: coordinator, expect, answer, within, request = UNNUMBERED_REQUEST } = fields;
     const clientOperation = toOperation(fields);
     return [
       {
@@ -43,6 +43,9 @@ export const operation = defineCompoundFault({
         expected: expect ?? getWrittenValue(clientOperation),
         // `expect: null` demands that the key is absent, whereas a missing `expect` demands nothing.
         ...(expect === null && clientOperation.kind === 'read' ? { absent: true } : {}),
+        ...((answer ?? within) !== undefined && {
+          expectedAnswer: { ...(answer && { answer }), ...(within !== undefined && { within }) },
+        }),
         ...(coordinator === 'any' ? {} : { by: coordinator }),
         ...(fields.workload && { viaWorkload: true }),
         ...(fields.borrow && { borrowsClient: true }),
@@ -53,7 +56,7 @@ export const operation = defineCompoundFault({
 });
 
 function defineFields(kit: FieldKit) {
-  const { choice, literal, objectOf, optional, required, scalar, text, withCheck } = kit;
+  const { choice, literal, objectOf, oneOf, optional, required, scalar, text, withCheck } = kit;
   const { actNumber: requestId, consistencyLevel, duration, host, key, trueFlag } = kit;
   const value = text(0, MAX_VALUE_LENGTH);
   const nullOnly = scalar<null>((input) => (input === null ? null : undefined), {
@@ -88,6 +91,11 @@ function defineFields(kit: FieldKit) {
         valueOrNull,
         'value that a read must return, for the checker expected-reads; null: the key is absent',
       ),
+      answer: optional(
+        oneOf(['ok', 'failed']),
+        'answer that the client must get, for the checker expected-answers',
+      ),
+      within: optional(duration, 'deadline for the answer, counted from the request'),
       workload: optional(
         trueFlag,
         'for services: send it as the workload does, by its adapter or its routes',
@@ -171,5 +179,5 @@ export function toOperationFields(act: Extract<Act, { kind: 'request' }>): Reado
   if (act.borrowsClient) fields['borrow'] = true;
   // A write's expected result merely repeats its value, so only reads and deletes need `expect`.
   if (writtenValue === null && (expectedResult !== null || expectsAbsent)) fields['expect'] = expectedResult;
-  return { ...fields, request };
+  return { ...fields, ...act.expectedAnswer, request };
 }
