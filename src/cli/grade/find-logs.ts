@@ -1,8 +1,11 @@
-import { readdirSync } from 'node:fs';
-import { join, relative, sep } from 'node:path';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { basename, dirname, join, relative, sep } from 'node:path';
+import { attempt } from '../../base/lib/attempt.ts';
 import { compareText } from '../../base/lib/order.ts';
 import { describeSystemError, isSystemError, unlessSystemError } from '../../base/os/system-error.ts';
 import { badInput } from '../../base/os/user-error.ts';
+import { EXAMPLES_FOLDER } from '../../runner/open/examples.ts';
+import { isScenarioFile } from '../../runner/open/parse/testcase.ts';
 import { parseDownloadedName } from './log-path.ts';
 
 const LOG_NAME = /\.(log|txt)$/i;
@@ -52,7 +55,19 @@ function listLogsBelow(folder: string): readonly string[] {
     const originalName = parseDownloadedName(entry.name)?.file ?? entry.name;
     if (!entry.isDirectory())
       return LOG_NAME.test(originalName) && !OTHER_LOG_NAME.test(originalName) ? [path] : [];
+    if (isScenarioRun(path)) return [];
     // List an unreadable folder as a log, so that the error shows up in that student's row.
     return unlessSystemError(() => listLogsBelow(path)) ?? [path];
   });
+}
+
+/**
+ * Whether a folder `NAME/SEED` holds an own node's run of a scenario, whose log earns no points even if NAME has
+ * a word such as "read". A run that throws leaves no result, so the tutorial's scenarios are also known by name.
+ */
+function isScenarioRun(folder: string): boolean {
+  if (!/^\d+$/.test(basename(folder))) return false;
+  if (existsSync(join(EXAMPLES_FOLDER, 'own-node', `${basename(dirname(folder))}.yaml`))) return true;
+  const { file, points } = attempt(() => JSON.parse(readFileSync(join(folder, 'result.json'), 'utf8'))) ?? {};
+  return typeof file === 'string' && isScenarioFile(file) && points === undefined;
 }

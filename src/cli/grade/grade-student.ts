@@ -3,7 +3,7 @@ import { must } from '../../base/lib/assert.ts';
 import { catchError } from '../../base/lib/attempt.ts';
 import { EXIT, type ExitStatus, getWorstStatus } from '../../base/os/exit-status.ts';
 import { UserError } from '../../base/os/user-error.ts';
-import { isMissed } from '../../check/points-table.ts';
+import { isMissed, type PointsRow } from '../../check/points-table.ts';
 import { EXAMPLES_FOLDER } from '../../runner/open/examples.ts';
 import { InternalError } from '../../runner/open/internal-error.ts';
 import { loadTestcase, loadTestcases } from '../../runner/open/load.ts';
@@ -12,6 +12,7 @@ import { formatRunCommand } from '../../runner/open/run-command.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
 import { formatCsv } from '../../runner/report/csv.ts';
 import { gradeRun, runAndJudge } from '../../runner/run/judge-run.ts';
+import { getLabel, getSeenLabel } from '../../runner/run/labels.ts';
 import {
   getPointsVerdict,
   getScenarioVerdict,
@@ -109,8 +110,12 @@ function scoreClassic(testcase: Testcase, seed: number): Score {
   return {
     verdict: getPointsVerdict(table),
     points: table.earned,
-    reason: row && `${row.claim}: ${row.seen}`,
+    reason: row && formatRow(row),
   };
+}
+
+function formatRow({ claim, seen }: PointsRow): string {
+  return `${getLabel(claim)}: ${getSeenLabel(seen)}`;
 }
 
 function scoreScenario(testcase: Testcase, seed: number): Score {
@@ -119,7 +124,7 @@ function scoreScenario(testcase: Testcase, seed: number): Score {
   const row = unmet.find(({ verdict }) => verdict !== 'undecided') ?? unmet[0];
   const reason =
     judged.facts?.violations[0]?.why ??
-    points?.rows.find(isMissed)?.seen ??
+    points?.rows.filter(isMissed).map(formatRow)[0] ??
     (row && `${row.checker}: ${row.witness?.why ?? row.seen}`);
   return { verdict: getScenarioVerdict(judged, points), points: 0, reason };
 }

@@ -28,7 +28,7 @@ export class LogGrader {
   /** Returns the points. Call it after the last chunk. */
   end(): PointsTable {
     this.#reader.end();
-    return this.#grader.grade({ allowsTwoPhases: true });
+    return this.#grader.grade({ allowsTwoPhases: true, allowsQuorumReads: true });
   }
 }
 

@@ -154,7 +154,28 @@ function judgeSingle(
   const violation =
     findUnmatchedResult(operations, { tick, endTick, isInvalidKey }) ??
     (isInvalidKey ? undefined : findWrongCreation(operation, log));
-  return violation ?? judgeOperation(operation, expected, cluster);
+  const result = violation ?? judgeOperation(operation, expected, cluster);
+  const lacksQuorum = expected.replicaResult !== expected.coordinatorResult;
+  const late = lacksQuorum && violation === undefined ? findNewReplica(operation, log) : undefined;
+  if (late === undefined || !('violation' in result)) return result;
+  return {
+    violation: `${result.violation} (node ${late.node}, a new replica, answered at tick ${late.tick}; resend only to the same replicas)`,
+  };
+}
+
+/** Returns the result of a node that had not stored the key's create, and that answered after another replica. */
+function findNewReplica(
+  { request, serverResults }: LoggedOperation,
+  log: StoreLog,
+): ResultRecord | undefined {
+  const holders = findSuccessfulNodes(findCreation(request.key, log)?.serverResults ?? []);
+  const [first] = serverResults;
+  return first && serverResults.find(({ node, tick }) => !holders.has(node) && tick > first.tick);
+}
+
+function findCreation(key: string, { cluster, operations }: StoreLog): LoggedOperation | undefined {
+  const creations = operations.at(CREATE_TICK + getStartDelay(cluster.size), 'create');
+  return creations.find(({ request }) => request.key === key);
 }
 
 /** Returns a violation if a result in the range belongs to no operation. `INVALID_KEY` is graded apart. */
@@ -179,11 +200,9 @@ function findUnmatchedResult(
  */
 function findWrongCreation(
   { request, serverResults }: LoggedOperation,
-  { cluster, operations }: StoreLog,
+  log: StoreLog,
 ): ClaimResult | undefined {
-  const creation = operations
-    .at(CREATE_TICK + getStartDelay(cluster.size), 'create')
-    .find((operation) => operation.request.key === request.key);
+  const creation = findCreation(request.key, log);
   if (creation === undefined) return { violation: `key ${request.key} was never created` };
   const { value } = creation.request;
   if (request.verb === 'read' && request.value !== value)
@@ -192,7 +211,7 @@ function findWrongCreation(
   if (holders.size < QUORUM)
     return { violation: `key ${request.key} was created at ${holders.size} servers; a quorum is ${QUORUM}` };
   // After a failure, the key may have been re-replicated to other nodes.
-  if (cluster.failures.some(({ tick }) => tick <= request.tick)) return undefined;
+  if (log.cluster.failures.some(({ tick }) => tick <= request.tick)) return undefined;
   const otherNode = [...findSuccessfulNodes(serverResults)].find((node) => !holders.has(node));
   return otherNode === undefined
     ? undefined
