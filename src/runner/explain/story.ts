@@ -15,7 +15,7 @@ import { createFocus, type Focus } from './focus.ts';
 import { draftCallLines } from './format-calls.ts';
 import { draftCopyLines } from './format-copies.ts';
 import { draftMembershipLines, findObservedMembers } from './format-members.ts';
-import { draftOwnOperationLines } from './format-own-node.ts';
+import { draftLastMessages, draftOwnOperationLines } from './format-own-node.ts';
 import { draftNoteLines } from './format-protocol-notes.ts';
 import { draftReadLines } from './format-read.ts';
 import { draftReplicaChangeLines } from './format-replica-changes.ts';
@@ -135,8 +135,11 @@ function tellByEvents(recording: Recording, witness: TraceWitness): Steps {
   const maelstromCalls = draftCallLines(events, witness, scenario);
   // The ticks whose faults get lines of their own. Faults from before then are listed as conditions.
   const faultTicks = { from: focus.isAboutMembership ? 0 : fromTick, to: maelstromCalls?.lastTick ?? toTick };
+  const [pair] =
+    scenario.protocol?.ownNode && focus.isAboutMembership ? findObservedMembers(witness.events) : [];
   const drafts = [
     ...storyPart.drafts,
+    ...(pair ? draftLastMessages(events, pair) : []),
     ...(maelstromCalls?.drafts ?? []),
     ...draftNoteLines(events, storyPart.relevantIndexes, fromTick, wording),
     ...draftFaultLines(events, storyPart.relevantIndexes, faultTicks, scenario),

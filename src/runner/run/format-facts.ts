@@ -37,6 +37,7 @@ export function formatFactWarnings(facts: RunFacts): readonly string[] {
     facts.returnedKeys && formatReturned(facts.returnedKeys),
     facts.isSplit && split,
     formatQuorumWarning(facts.settings),
+    facts.secondReply,
     facts.unchecked && UNCHECKED_WARNINGS[facts.unchecked],
   ].filter((warning) => typeof warning === 'string');
 }

@@ -11,6 +11,8 @@ const REPLICAS = 3;
 export interface StateClue {
   readonly key?: string;
   readonly member?: number;
+  /** The node whose list is wrong about that member. */
+  readonly observer?: number;
   /** Absent if only the state at the end is wrong. */
   readonly tick?: number;
 }

@@ -16,6 +16,8 @@ export interface OwnNodePort extends Pick<StoreContext, 'hashKey' | 'hashNode'> 
   beforeRequest(node: OwnNodeView, request: RequestId): void;
   recordServed(node: OwnNodeView, request: RequestId, success: boolean, value: string | null): void;
   recordDecision(node: OwnNodeView, request: RequestId, result: OperationResult): void;
+  /** Called for a reply that no client gets, since the node has no such open request. */
+  addIgnoredReply(node: OwnNodeView, request: RequestId, result: OperationResult): void;
   /** @param from the sender, if the step has handled a message */
   afterStep(node: OwnNodeView, from?: NodeId): void;
   /** Looks into the nodes for the last time. */

@@ -74,6 +74,8 @@ export interface RunFacts {
   readonly returnedKeys?: number;
   /** Whether an own node places keys otherwise than the built-in one, so that nobody can draw its ring. */
   readonly hasOtherRing?: boolean;
+  /** Describes the first request that an own node has answered twice, and differently. */
+  readonly secondReply?: string;
   /** The sizes of the rings, the largest first. */
   readonly ringSizes: readonly number[];
   /** The crashes that took the last copies of the lost keys. Empty unless crashes explain every loss. */

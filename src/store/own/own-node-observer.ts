@@ -3,7 +3,7 @@ import { joinWithAnd } from '../../base/lib/words.ts';
 import type { Key, NodeId, RequestId } from '../../base/model/ids.ts';
 import type { Operation, OperationResult } from '../../base/model/operation.ts';
 import { findMax, getOrAdd, groupBy } from '../../check/collections.ts';
-import { findOwnQuorums, SETTLE_TICKS } from '../../sim/scenario/own-node.ts';
+import { findOwnQuorums, SETTLE_TICKS, type StateClue } from '../../sim/scenario/own-node.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { isRunning } from '../../sim/world/host.ts';
 import type { HostedNode, VisibleRecord } from '../../sim/world/hosted-node.ts';
@@ -11,12 +11,13 @@ import type { OwnNodePort, OwnNodeView } from '../../sim/world/own-node-port.ts'
 import { WriteHistory } from '../checks/write-history.ts';
 import { getRemovalTimeLimit } from '../course/points/deadlines.ts';
 import type { KeyFate } from '../facts/key-watch.ts';
-import type { RunFacts } from '../facts/run-facts.ts';
+import type { RunFacts, StateViolation } from '../facts/run-facts.ts';
 import { type Audit, type ObservedRun, StoreObserver } from '../facts/store-observer.ts';
 import type { Survey } from '../facts/survey.ts';
 import type { Note } from '../node/note.ts';
 import { keyHigh, tokenPosition } from '../node/ring/position.ts';
-import { findWrongMembers, findWrongReplicas, hasOtherRing, sampleLargestShare } from './placement-audit.ts';
+import { MemberAudit } from './member-audit.ts';
+import { findWrongReplicas, hasOtherRing, sampleLargestShare } from './placement-audit.ts';
 import { ValueAudit } from './value-audit.ts';
 
 type OwnNode = HostedNode & { readonly store: OwnNodeView };
@@ -24,8 +25,10 @@ type OperationNote = Extract<Note, { readonly kind: 'operation-judged' }>;
 
 interface Request {
   readonly operation: Operation;
+  readonly coordinator: NodeId;
   /** Those that the coordinator named when it got the request, and any other node that has served it. */
   readonly replicas: Set<NodeId>;
+  result?: OperationResult;
 }
 
 const INTRODUCER = 1;
@@ -39,6 +42,13 @@ export class OwnNodeObserver extends StoreObserver<OwnNode, VisibleRecord> imple
   readonly #knownKeys = new Map<OwnNodeView, Set<Key>>();
   /** The keys of the writes that were served in the current step. */
   readonly #writtenKeys: Key[] = [];
+  readonly #memberAudit = new MemberAudit();
+  /** The hosts that have received another node's message, in any boot. */
+  readonly #informedHosts = new Set<number>();
+  /** What the node of the current step has done that only a message can justify. */
+  #deed: (StateClue & { readonly why: string }) | undefined;
+  #uninformedDeed: (StateViolation & StateClue) | undefined;
+  #secondReply: string | undefined;
   #hasServed = false;
   #facts: RunFacts | undefined;
 
@@ -67,7 +77,10 @@ export class OwnNodeObserver extends StoreObserver<OwnNode, VisibleRecord> imple
 
   recordServed(node: OwnNodeView, request: RequestId, success: boolean, value: string | null): void {
     this.#hasServed = true;
-    this.#getRequest(request).replicas.add(node.id);
+    const { replicas, coordinator, operation } = this.#getRequest(request);
+    replicas.add(node.id);
+    if (this.#getHost(coordinator) !== this.#getHost(node.id))
+      this.#deed ??= { key: operation.key, why: `served a request of node ${coordinator}` };
     this.#record(node.id, { kind: 'operation-judged', success, ...this.#describe(request, value) });
     const write = this.#history.findWrite(request);
     if (write === undefined) return;
@@ -77,13 +90,21 @@ export class OwnNodeObserver extends StoreObserver<OwnNode, VisibleRecord> imple
   }
 
   recordDecision(node: OwnNodeView, request: RequestId, result: OperationResult): void {
+    this.#getRequest(request).result = result;
     const fields = this.#describe(request, result.kind === 'ok' ? result.value : null);
     const replicas = [...this.#getRequest(request).replicas];
     this.#record(node.id, { kind: 'operation-decided', success: result.kind === 'ok', ...fields, replicas });
   }
 
+  addIgnoredReply(node: OwnNodeView, request: RequestId, result: OperationResult): void {
+    const first = this.#requests.get(request)?.result;
+    if (first !== undefined && formatAnswer(first) !== formatAnswer(result))
+      this.#secondReply ??= `request ${request} was answered with ${formatAnswer(first)}, and again by node ${node.id} at tick ${this.run.world.now} with ${formatAnswer(result)}; only the first reply counts, so forget a request once it is answered`;
+  }
+
   /** Finds the copies that a node has gained or dropped. To stay cheap, it compares keys only if their number has changed. */
   afterStep(node: OwnNodeView, from?: NodeId): void {
+    this.#checkDeed(node, from);
     this.#values.checkAcknowledgements();
     const known = getOrAdd(this.#knownKeys, node, () => new Set<Key>());
     const addCopy = (key: Key): void => {
@@ -109,6 +130,7 @@ export class OwnNodeObserver extends StoreObserver<OwnNode, VisibleRecord> imple
     this.#facts = {
       ...super.measure(),
       hasOtherRing: node !== undefined && hasOtherRing(node, this.run.scenario),
+      ...(this.#secondReply && { secondReply: this.#secondReply }),
     };
   }
 
@@ -119,8 +141,18 @@ export class OwnNodeObserver extends StoreObserver<OwnNode, VisibleRecord> imple
   protected override add(event: RareEvent): void {
     super.add(event);
     this.#history.add(event);
+    this.#memberAudit.add(event);
+    if (event.kind === 'noted' && event.note.kind === 'member-joined') {
+      const { member } = event.note;
+      if (member !== event.node && this.#getHost(member) !== INTRODUCER)
+        this.#deed ??= { member, why: `reported node ${member} as joined` };
+    }
     if (event.kind === 'requested')
-      this.#requests.set(event.request, { operation: event.operation, replicas: new Set() });
+      this.#requests.set(event.request, {
+        operation: event.operation,
+        coordinator: event.node,
+        replicas: new Set(),
+      });
     const crashed = event.kind === 'host-crashed' && this.getStore(event.node);
     if (crashed) this.#values.addCrash(crashed, this.listRunningNodes(), event.tick);
   }
@@ -152,11 +184,12 @@ export class OwnNodeObserver extends StoreObserver<OwnNode, VisibleRecord> imple
   protected audit(survey: Survey, fates: readonly KeyFate[]): Audit {
     const { checksState, expectations } = this.run.scenario;
     const lack = this.#describeLack();
-    if (lack !== undefined) return { violations: [{ kind: 'the node is no store yet', why: lack }] };
-    if (!checksState) return { violations: [] };
-    const violations = this.#values.listViolations(survey);
+    if (lack !== undefined)
+      return { violations: [{ kind: 'the node is no store yet', why: lack }, this.#uninformedDeed] };
+    if (!checksState) return { violations: [this.#uninformedDeed] };
+    const violations = [this.#uninformedDeed, ...this.#values.listViolations(survey)];
     if (this.countQuietTicks() < SETTLE_TICKS) return { violations, unchecked: 'short' };
-    const wrongMembers = findWrongMembers(survey);
+    const wrongMembers = this.#memberAudit.findWrongMembers(survey);
     if (wrongMembers !== undefined) {
       const isReported =
         survey.rings.length > 1 && expectations.some(({ checker }) => checker === 'ring-agreement');
@@ -170,6 +203,20 @@ export class OwnNodeObserver extends StoreObserver<OwnNode, VisibleRecord> imple
       ? [wrongReplicas]
       : keys.map((key) => this.#values.findWrongCopy(key, survey));
     return { violations: [...violations, ...others] };
+  }
+
+  /** Until a message arrives, a node knows only itself, the introducer and the requests of its own clients. */
+  #checkDeed({ id }: OwnNodeView, from: NodeId | undefined): void {
+    const [deed, tick] = [this.#deed, this.run.world.now];
+    this.#deed = undefined;
+    if (from !== undefined) this.#informedHosts.add(this.#getHost(id));
+    if (deed === undefined || this.#informedHosts.has(this.#getHost(id))) return;
+    const why = `node ${id} ${deed.why} at tick ${tick}, before it had received any message; a node may learn of others only from their messages`;
+    this.#uninformedDeed ??= { kind: 'a node knows what no message has told it', ...deed, tick, why };
+  }
+
+  #getHost(node: NodeId): number {
+    return this.run.world.getHostOfNode(node).number;
   }
 
   /** The course allows a false removal in its lossy membership test, and nobody can join without the introducer. */
@@ -220,4 +267,8 @@ export class OwnNodeObserver extends StoreObserver<OwnNode, VisibleRecord> imple
   #record(node: NodeId, note: Note): void {
     this.run.recorder.recordNote(this.run.world.now, node, note);
   }
+}
+
+function formatAnswer(result: OperationResult): string {
+  return result.kind === 'ok' ? `ok (${JSON.stringify(result.value)})` : `${result.kind} (${result.reason})`;
 }

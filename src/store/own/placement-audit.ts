@@ -1,4 +1,4 @@
-/** Checks the members and the replicas that own nodes name once they have had time to settle. Any hash will do. */
+/** Checks the replicas that own nodes name once they have had time to settle. Any hash will do. */
 
 import type { Key, NodeId } from '../../base/model/ids.ts';
 import { groupBy } from '../../check/collections.ts';
@@ -41,31 +41,6 @@ export function hasOtherRing(node: StoreView, { hosts }: Scenario): boolean {
   return listSampleKeys()
     .slice(0, PAIR_COUNT)
     .some((key) => node.getReplicas(key)[0] !== placement.getReplicas(key)[0]);
-}
-
-export function findWrongMembers({ nodes, rings }: Survey): (StateViolation & StateClue) | undefined {
-  const running = new Set<number>(nodes.map(({ id }) => id));
-  for (const {
-    members,
-    nodes: [node],
-  } of rings) {
-    const listed = new Set([...members, node]);
-    const missing = [...running].find((id) => !listed.has(id));
-    if (missing !== undefined)
-      return {
-        kind: 'a running node is no member',
-        member: missing,
-        why: `node ${missing} is running at the end, but node ${node} has never reported it as joined, or not again after removing it`,
-      };
-    const crashed = members.find((id) => !running.has(id));
-    if (crashed !== undefined)
-      return {
-        kind: 'a crashed node stays a member',
-        member: crashed,
-        why: `node ${crashed} has long been down at the end, but node ${node} has never removed it, or has let it join again`,
-      };
-  }
-  return undefined;
 }
 
 /** All nodes must name the same distinct running replicas, and these must depend on the key. */

@@ -35,6 +35,7 @@ export class OwnNode extends ProtocolNode implements OwnNodeView {
       { ...program, start: (node) => program.start(this.#extend(node), protocol.ownNode?.settings) },
       {
         ...options,
+        onIgnoredReply: (request, result) => port.addIgnoredReply(this, request, result),
         requests: {
           replyKeys: (...page) => requests.replyKeys(...page),
           reply: (host, request, result) => {

@@ -28,6 +28,7 @@ export interface ProtocolNodeOptions {
   readonly dice: Dice;
   readonly effects: HostEffects;
   readonly requests: Pick<RequestQueue, 'reply' | 'replyKeys'>;
+  readonly onIgnoredReply?: (request: RequestId, result: OperationResult) => void;
   readonly progress: Progress;
   /** Crashes the host after the program throws. Undefined if such an error aborts the run instead. */
   readonly crash: (() => void) | undefined;
@@ -143,7 +144,8 @@ export class ProtocolRuntime implements NodeRuntime {
   reply(request: number, answer: Answer): void {
     const outcome = parseAnswer(answer);
     // Ignore duplicate replies, and replies to requests from before a restart.
-    if (!this.#pendingRequests.delete(request)) return;
+    if (!this.#pendingRequests.delete(request))
+      return this.#options.onIgnoredReply?.(request as RequestId, outcome);
     this.assertStepping();
     this.#options.requests.reply(this.#options.host, request as RequestId, outcome);
   }
@@ -153,6 +155,8 @@ export class ProtocolRuntime implements NodeRuntime {
     const { host, hostNumbers, getNodeId, recovered, parseJson } = this.#options;
     // What the protocol calls nodes are host numbers.
     const checkHost = (node: number): number => {
+      if (typeof node === 'string')
+        throw new CustomProtocolError(`the node ID '${node}' is a text; convert it to a number`);
       if (!hostNumbers.includes(node))
         throw new CustomProtocolError(`there is no node ${node}; allowed: ${hostNumbers.join(', ')}`);
       return node;

@@ -36,6 +36,7 @@ export const IGNORES_UPDATES: Edit = [
   "success && kind !== 'read'",
   "success && kind !== 'read' && kind !== 'update'",
 ];
+export const RESTARTS_HEARTBEAT: Edit = ['heartbeat: now,', 'heartbeat: now - (this.start ??= now),'];
 export const PRINTS_RECORDS: Edit = [
   'this.node.served(',
   "console.log('server: delete success at time ' + this.node.now() + ', transID=1, key=k'); this.node.served(",

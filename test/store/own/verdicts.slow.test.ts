@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import test from 'ava';
+import test, { type ExecutionContext } from 'ava';
 import { formatFactWarnings } from '../../../src/runner/run/format-facts.ts';
 import { temporaryFolder } from '../../cli/application.ts';
 import { IS_SOAK } from '../../soak.ts';
@@ -185,6 +185,33 @@ const SKIPPED_LESSONS: readonly (readonly [bug: string, name: string, why: RegEx
     /told that it had no effect/,
     ['.some(({ success }) => success)', '.length === 0'],
   ],
+  [
+    'waits for the third vote of a write',
+    MOVE,
+    /a late answer: the create of eagle at tick 63 should get ok within 12 ticks/,
+    ['if (hasQuorum(pending) ||', "if ((pending.message.operation.kind === 'read' && hasQuorum(pending)) ||"],
+  ],
+  [
+    'lets a refused write time out',
+    DELETED,
+    /the update of fig at tick 370 should get failed within 12 ticks/,
+    [' || pending.votes.size === pending.replicas.length', ''],
+  ],
+  [
+    'gives a refused create no vote',
+    DELETED,
+    /the create of fig at tick 400 should get failed within 12 ticks, and got unknown/,
+    [
+      'pending.votes.set(from, vote);',
+      "if (vote.success || pending.message.operation.kind !== 'create') pending.votes.set(from, vote);",
+    ],
+  ],
+  [
+    'takes an empty value for a missing one',
+    DELETED,
+    /the create of Hanoi at tick 506 should get failed/,
+    ['held !== undefined && held.value !== null', '!!held?.value'],
+  ],
   ['trusts its ring of one', RANDOM, /\((update|delete) of \S+\) answered not-found/, TRUSTS_ITSELF],
   [
     'copies an entry only after a change',
@@ -243,6 +270,119 @@ test('the update that must fail need not reach the last replica, but the read mu
     [40, 31],
   );
 });
+
+const SEND = 'for (const replica of replicas) if (!votes.has(replica)) this.node.send(replica, message);';
+const OTHER_DESIGNS: Readonly<Record<string, readonly Edit[]>> = {
+  'reads from two replicas, and from the third only if it must': [
+    [
+      SEND,
+      `const isFirstRead = message.operation.kind === 'read' && this.node.now() === message.version[0];
+      if (isFirstRead) replicas = replicas.slice(0, 2);
+      ${SEND}`,
+    ],
+  ],
+  'asks a quorum before it writes': [
+    [
+      SEND,
+      `const { asked = new Set() } = this.pending.get(message.request);
+      if (message.operation.kind !== 'read' && asked.size < 2)
+        return replicas.forEach((id) => this.node.send(id, { kind: 'ask', request: message.request }));
+      ${SEND}`,
+    ],
+    [
+      "if (message.kind === 'gossip')",
+      `if (message.kind === 'ask') node.send(from, { ...message, kind: 'ready' });
+      else if (message.kind === 'ready') {
+        const pending = coordinator.pending.get(message.request);
+        if (pending && (pending.asked ??= new Set()).size < 2 && pending.asked.add(from).size === 2) coordinator.send(pending);
+      } else if (message.kind === 'gossip')`,
+    ],
+  ],
+};
+for (const [design, edits] of Object.entries(OTHER_DESIGNS))
+  test(`a node that ${design} earns its points, and meets the deadlines`, (t) => {
+    const protocol = writeNode(t, edits);
+    for (const name of IS_SOAK ? ['read.conf', 'update.conf', MOVE, DELETED] : ['read.conf', MOVE]) {
+      const run = open(name, { protocol });
+      for (const seed of listSeeds(20))
+        t.like(run(seed), { verdict: 'holds', kinds: [] }, `${name}, seed ${seed}`);
+    }
+  });
+
+test('a node that resends to the current replicas is told which new one has answered', (t) => {
+  const protocol = writeNode(t, [[SEND, `replicas = this.ring.getReplicas(message.operation.key); ${SEND}`]]);
+  const { points } = open('read.conf', { protocol })();
+  t.is(points?.earned, 31);
+  t.regex(points?.rows[2]?.seen ?? '', /node 6, a new replica, answered at tick 24\d/);
+});
+
+function openShort(t: ExecutionContext, source: string | readonly Edit[], faults: readonly object[] = []) {
+  const file = join(temporaryFolder(t), 'a.yaml');
+  const isChecked = faults.some((fault) => 'crash' in fault);
+  const scenario = { title: 'a', profile: 'classic', cluster: { nodes: 3 }, faults, checkState: isChecked };
+  writeFileSync(file, JSON.stringify({ ...scenario, end: isChecked ? 340 : 40 }));
+  return open(file, { protocol: writeNode(t, source) })();
+}
+
+test('before its first message, a node may know only itself, node 1 and its own requests', (t) => {
+  const judge = (body: string, faults?: readonly object[]) =>
+    openShort(
+      t,
+      `export default (node) => { const handlers = { replicas: () => [1], records: () => new Map(), requested() {} }; ${body}; return handlers; };`,
+      faults,
+    )
+      .failures.filter(({ kind }) => kind === 'a node knows what no message has told it')
+      .map(({ why }) => why.split(',')[0]);
+  const read = [{ at: 5, operation: { read: 'k', by: 'n1' } }];
+  t.deepEqual(judge('node.joined(1); node.joined(node.id)'), []);
+  t.deepEqual(judge('node.send(node.id, 0); handlers.received = () => node.joined(3)'), [
+    'node 1 reported node 3 as joined at tick 0',
+  ]);
+  t.deepEqual(judge('handlers.requested = (request) => node.served(request, false)', read), []);
+  t.deepEqual(judge("node.setTimer('t', 9); handlers.elapsed = () => node.served(0, false)", read), [
+    'node 2 served a request of node 1 at tick 9',
+  ]);
+  const remembers = 'if (node.now() > 9) node.joined(3); else node.send(2, 0)';
+  t.deepEqual(judge(remembers, [{ at: 10, crash: 'n2', until: 12 }]), []);
+});
+
+test('a second reply that differs gets one warning, and changes nothing else', (t) => {
+  const faults = ['a', 'b'].map((create) => ({ at: 20, operation: { create, value: 'v', answer: 'ok' } }));
+  const [plain, same, other] = ['', 'decideWrite(pending)', "{ kind: 'unknown', reason: 'timeout' }"].map(
+    (answer) =>
+      openShort(
+        t,
+        [
+          [
+            ': decideWrite(pending));',
+            `: decideWrite(pending)); ${answer && `this.node.reply(request, ${answer});`}`,
+          ],
+        ],
+        faults,
+      ),
+  );
+  t.deepEqual([other?.verdict, `${other?.digest}`], ['holds', `${plain?.digest}`]);
+  t.deepEqual(same?.facts && formatFactWarnings(same.facts), []);
+  t.regex(
+    `${other?.facts && formatFactWarnings(other.facts)}`,
+    /^request \d was answered with ok \("v"\), and again by node \d at tick 22 with unknown \(timeout\); [^;]*$/,
+  );
+});
+
+for (const [why, edit] of [
+  [
+    /node 2 is running at the end, but node 1 has never reported it as joined$/,
+    ['this.node.joined(member);', ''],
+  ],
+  [/node 3 has been down since tick 30, but node 1 has not removed it in that time$/, NO_REMOVAL],
+  [
+    /node 1 removed it at tick 4\d, and reported it as joined again at tick 4\d$/,
+    ['this.node.removed(member);', 'this.node.removed(member); this.node.joined(member);'],
+  ],
+] as const)
+  test(`a wrong list of members says how it came about: ${why.source}`, (t) => {
+    t.regex(openShort(t, [edit], [{ at: 30, crash: 'n3' }]).failures[0]?.why ?? '', why);
+  });
 
 test('a ring moves as many copies in an own node as in the built-in one, and hash modulo N moves more', (t) => {
   const [builtIn, ring, modulo] = [

@@ -3,11 +3,13 @@ import { isMissed } from '../../../check/points-table.ts';
 import { FaultTimeline } from '../../../check/trace/fault-timeline.ts';
 import type { TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { Act } from '../../../sim/scenario/act.ts';
+import type { StateClue } from '../../../sim/scenario/own-node.ts';
 import type { RareEvent, TraceEvent } from '../../../sim/trace/event.ts';
 import { formatKey, formatValue, nodeName } from '../../../sim/trace/format/name.ts';
 import type { Wording } from '../../../sim/trace/format/wording.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import { selectEventsBeforeError } from '../../explain/before-error.ts';
+import { findObservedMembers } from '../../explain/format-members.ts';
 import { explainOperationFailures, type OperationFailure } from '../../explain/operation-failure.ts';
 import type { Recording } from '../../explain/recording.ts';
 import { formatFault } from '../../explain/steps/format-faults.ts';
@@ -77,7 +79,12 @@ function findStateFailures(run: PlayedRun): readonly Finding[] {
   const story = tellState(recording, clue);
   const why = story && clue.choice ? `${failure.why}. The steps show ${story.title}` : failure.why;
   const end = { tick: outcome.endTick, eventIndex: events.length - 1 };
-  return [toToldFinding(failure.kind, why, story ?? {}, story?.climax ?? end)];
+  const finding = toToldFinding(failure.kind, why, story ?? {}, story?.climax ?? end);
+  return [{ ...finding, ...(clue.key === undefined && markNodes(clue)) }];
+}
+
+function markNodes({ member, observer }: StateClue = {}): Pick<Finding, 'markedNodes'> {
+  return member === undefined ? {} : { markedNodes: observer === undefined ? [member] : [member, observer] };
 }
 
 function toToldFinding(
@@ -118,6 +125,9 @@ function toViolationFinding(
     to: lastTick,
     key: requested?.operation.key,
     nodes: [],
+    ...(run.scenario.protocol?.ownNode &&
+      row.checker === 'ring-agreement' &&
+      markNodes(findObservedMembers(witness.events)[0])),
     blame: 'all',
     acts: listFaultActs(run.scenario).flatMap(({ at, number }) => (at <= lastTick ? [number] : [])),
     row: rowIndex,

@@ -19,6 +19,8 @@ export interface Finding {
   readonly key: string | undefined;
   /** The nodes that caused the failure. */
   readonly nodes: readonly number[];
+  /** For an own node's wrong list of members: the member, and the node with that list if it is known. */
+  readonly markedNodes?: readonly number[];
   /** Which faults the player offers to remove for a rerun. */
   readonly blame: 'nodes' | 'links' | 'all';
   /** The numbers of the acts (scheduled scenario steps) that may have caused the failure. */

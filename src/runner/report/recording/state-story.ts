@@ -6,7 +6,7 @@ import type { StateClue } from '../../../sim/scenario/own-node.ts';
 import type { TraceEvent } from '../../../sim/trace/event.ts';
 import { formatKey, formatValue, nodeName } from '../../../sim/trace/format/name.ts';
 import { NODE_WORDING } from '../../../sim/trace/format/wording.ts';
-import { formatServed } from '../../explain/format-own-node.ts';
+import { draftLastMessages, formatServed } from '../../explain/format-own-node.ts';
 import { readMessageKind } from '../../explain/message-kinds.ts';
 import type { Recording } from '../../explain/recording.ts';
 import { formatFault } from '../../explain/steps/format-faults.ts';
@@ -34,16 +34,15 @@ export interface StateStory {
 }
 
 /** For a key, this simulates the run again. */
-export function tellState(
-  recording: Recording,
-  { key, member, tick = Infinity, choice }: Subject,
-): StateStory | undefined {
+export function tellState(recording: Recording, clue: Subject): StateStory | undefined {
+  const { key, member, observer, tick = Infinity, choice } = clue;
   const { events, scenario } = recording;
   const isOfMember = key === undefined || member !== undefined;
   const drafts = isOfMember
     ? draftMemberLines(events, member)
     : [...draftRequestLines(events, key), ...draftCopyLines(recording, key)];
-  const [first] = drafts;
+  const messages = composeLines(draftLastMessages(events, clue), NODE_WORDING);
+  const first = drafts[0] ?? messages[0];
   if (first === undefined) return undefined;
   const faults = events.flatMap((event, eventIndex) => {
     const text =
@@ -53,19 +52,22 @@ export function tellState(
   const steps = composeLines([...drafts, ...faults], NODE_WORDING);
   // Copies and members can flap until the end. The cause then lies near the last request or crash.
   const past = steps.filter((step) => step.tick <= tick);
+  const isOfRemoval = observer !== undefined && tick !== Infinity;
   const cause = past.findLastIndex(
-    ({ eventIndex }) => events[eventIndex]?.kind === (isOfMember ? 'host-crashed' : 'requested'),
+    ({ eventIndex }) =>
+      isOfRemoval || events[eventIndex]?.kind === (isOfMember ? 'host-crashed' : 'requested'),
   );
   const start = Math.max(0, Math.min(steps.length - MAX_STEPS, cause - MAX_STEPS / 2));
-  const lines = steps.slice(start, start + MAX_STEPS);
+  const shown = steps.slice(start, start + MAX_STEPS);
+  const lines = [...shown, ...messages].sort((a, b) => a.eventIndex - b.eventIndex);
   const climax = lines.findLast(
     (line) =>
       line.tick <= tick && (line.weight !== 'slight' || events[line.eventIndex]?.kind === 'host-crashed'),
   );
   const subject = isOfMember ? `the member n${member}` : formatKey(key);
   const part =
-    lines.length < steps.length
-      ? `, in steps ${start + 1} to ${start + lines.length} of ${steps.length}`
+    shown.length < steps.length
+      ? `, in steps ${start + 1} to ${start + shown.length} of ${steps.length}`
       : '';
   return (
     climax && {
@@ -93,10 +95,13 @@ export function findClue({ judged, events, scenario }: Recording): Subject {
     return { key, choice: 'the key with the most requests; another may have lost the points' };
   const crashed = events.flatMap((event) => (event.kind === 'host-crashed' ? [event.node] : []));
   const removed = events.flatMap((event) =>
-    event.kind === 'noted' && event.note.kind === 'member-removed' ? [event.note.member] : [],
+    event.kind === 'noted' && event.note.kind === 'member-removed'
+      ? [{ member: event.note.member, observer: event.node, tick: event.tick }]
+      : [],
   );
-  const member = removed.find((node) => !crashed.includes(node)) ?? crashed[0];
-  return member === undefined ? {} : { member, choice: 'an example; another may have lost the points' };
+  const example =
+    removed.find(({ member }) => !crashed.includes(member)) ?? (crashed[0] && { member: crashed[0] });
+  return !example ? {} : { ...example, choice: 'an example; another may have lost the points' };
 }
 
 function listUnanswered(

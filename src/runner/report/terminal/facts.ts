@@ -26,6 +26,8 @@ export function formatVerdictWithFacts(
     ...formatFacts(facts).map(([label, text]) => `  ${paint.faint(label.padEnd(LABEL_WIDTH))}  ${text}`),
     '',
     violation === undefined ? verdictLine : `${verdictLine}; impossible state: ${violation.kind}`,
-    ...formatFactWarnings(facts).map((text) => `  ${paint.bad('warning'.padEnd(LABEL_WIDTH))}  ${text}`),
+    ...formatFactWarnings(facts).map(
+      (text) => `  ${paint.bad('warning'.padEnd(LABEL_WIDTH))}  ${sanitize(text)}`,
+    ),
   ];
 }
