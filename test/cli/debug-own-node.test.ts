@@ -1,6 +1,7 @@
 import { readFileSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test, { type ExecutionContext } from 'ava';
+import { editReference, RESTARTS_HEARTBEAT } from '../store/own/edited-node.ts';
 import { temporaryFolder, testcases } from './application.ts';
 import { follow } from './follow.ts';
 
@@ -89,15 +90,20 @@ test('a flood of messages is not called an endless loop', async (t) => {
   t.regex((await run()).stderr, /a flood of messages.*"echo"/);
 });
 
-/** It stores each key on the nodes 2 to 4, whichever replicas it names, and never finds one. */
+/** It stores each key on the nodes 2 to 4, whichever replicas it names, and never finds one. It removes no member. */
 const MISPLACING = `export default (node) => {
   const entries = new Map();
-  for (const id of node.nodes) node.joined(id);
+  node.setTimer('hello', 3);
   return {
     records: () => entries,
     replicas: (key) => node.nodes.filter((id) => id !== key.charCodeAt(0) % 4 + 1),
-    received(_, { request, key, value }) { entries.set(key, value); node.served(request, true); },
-    elapsed: (request) => node.reply(+request, { kind: 'ok', value: 'v' }),
+    received(from, { request, key, value }) {
+      if (key === undefined) return node.joined(from);
+      entries.set(key, value); node.served(request, true);
+    },
+    elapsed: (request) => request === 'hello'
+      ? node.nodes.forEach((id) => node.send(id, {}))
+      : node.reply(+request, { kind: 'ok', value: 'v' }),
     requested(request, operation) {
       if (operation.kind === 'read') return node.reply(request, { kind: 'failed', reason: 'not-found' });
       for (const id of [2, 3, 4]) node.send(id, { ...operation, request });
@@ -115,7 +121,10 @@ test('no summary hides missing keys or misplaced copies', async (t) => {
     'a.yaml': scenario(`end: 330, checkState: true, faults: [${FAULTS.replaceAll(', expect: v', '')}]`),
   });
   const { stdout } = await run();
-  t.regex(stdout, /read 4 keys: 0 ok, 4 not found/);
+  t.regex(
+    stdout,
+    /read 1 key in 4 requests: 0 ok, 4 not found.*5 requests: 1 ok, 4 reads found no value, 0 failed/s,
+  );
   t.regex(stdout, /three current copies somewhere; a replica lacks its copy/);
   t.regex(stdout, /failed: 3\/4 expectations met/);
 });
@@ -148,4 +157,35 @@ test('if the ring keeps a crashed node, explain shows that the member was remove
     'node.ts': reference.replace(/(removed\(member\);)\s*this\.onChange.*/, '$1'),
   });
   t.regex((await run('explain a.yaml --protocol node.ts')).stdout, /node 3 is down.*node\.removed\(3\)/s);
+});
+
+test('explain quotes the heartbeats that a node has ignored, before and after it removed their sender', async (t) => {
+  const { run } = prepare(t, {
+    'a.yaml': scenario('faults: [{ at: 400, crash: n2, until: 405 }], end: 705, checkState: true'),
+    'node.ts': editReference([RESTARTS_HEARTBEAT]),
+  });
+  const { stdout } = await run('explain a.yaml --protocol node.ts');
+  t.regex(stdout, /node 1 removed it at tick 41\d, and has not reported it as joined since/);
+  t.regex(
+    stdout,
+    /n1 receives its last gossip message from n2 before the removal: .*\[2,\d\d?\].*removed\(2\).*after the removal: .*\[2,29\d\]/s,
+  );
+});
+
+test('only a scenario that the student has changed gets a note about its settings', async (t) => {
+  const name = '7-values-survive-random-faults.yaml';
+  const text = readFileSync(join(testcases, 'own-node', name), 'utf8');
+  const { run, write } = prepare(t, { [name]: text, 'node.ts': 'export default () => null.x;' });
+  t.notRegex((await run(`${name} --protocol node.ts`)).stdout, /note:/);
+  write(name, text.replace('knockEveryRounds: 4', 'knockEveryRounds: 5'));
+  t.regex((await run(`${name} --protocol node.ts`)).stdout, /note: the scenario's settings/);
+});
+
+test('grade --log skips the logs of scenarios, whatever their names, even after an exception', async (t) => {
+  const { run, write } = prepare(t, { 'my-create.yaml': scenario('end: 9'), 'node.ts': printing('1') });
+  await run('create.conf --out class/ann');
+  await run('my-create.yaml --protocol node.ts --out class/ann');
+  write('node.ts', 'export default () => null.x;');
+  await run('2-a-read-returns-the-newest-value --protocol node.ts --out class/ann');
+  t.regex((await run('grade --log class --csv')).stdout, /\nann,3,3,holds/);
 });

@@ -93,6 +93,11 @@ for (const [mistake, source, message] of [
     /no randomness.*node\.ts:1/,
   ],
   [
+    'an ID that is a text',
+    "export default (n) => { n.joined('2'); return {}; };",
+    /the node ID '2' is a text.*node\.ts:1/,
+  ],
+  [
     'an invented request',
     'export default (n) => ({ requested() { n.served(-1, true); } });',
     /the request -1.*node\.ts:1/,
@@ -157,6 +162,14 @@ test('a cell shows the worst seed', async (t) => {
   const { run } = prepare(t, [['this.count += 1;', "if (operation.key === '0FsU9') return;"]]);
   const line = 'grade create.conf --protocol node.ts --csv --seeds';
   t.regex((await run(`${line} 0..2`)).stdout, /\nnode\.ts,0,0,0,"create, seed 1: /);
+});
+
+test('the reason of a row has the words of the terminal', async (t) => {
+  const { run } = prepare(t, [['readQuorum: 2', 'readQuorum: 1']]);
+  t.regex(
+    (await run('grade read.conf --protocol node.ts --seeds 1 --csv')).stdout,
+    /a read fails when two of three replicas are down: 1 replica succeeded, the coordinator succeeded; expected/,
+  );
 });
 
 test('a node that does not load gets a row of one line, whose text is no formula', async (t) => {

@@ -45,7 +45,10 @@ test('a scenario prints its title, faults and verdicts, and writes the same byte
     acts.slice(6).join('\n'),
     /^650 put k0 = hello at node \d: ok.*\n700 restart node 2: its disk is lost, it is node 7 now\n\d+ node 7 is joining the ring, node 2 is leaving the ring\n\d+ the ring belongs to nodes 1, 3–5 and 7\n1500 heal: all faults end$/,
   );
-  t.regex(stdout, /\n {2}3 clients sent \d+ requests: \d+ ok, \d+ failed, \d+ unknown\n/);
+  t.regex(
+    stdout,
+    /\n {2}3 clients sent \d+ requests: \d+ ok, 1 read found no value, \d+ failed, \d+ unknown\n/,
+  );
   t.regex(stdout, /\n {2}✓ {2}acknowledged-writes +passed +\d+ acknowledged writes\n/);
   t.regex(stdout, /\n {2}✓ {2}register: linearizable +passed +\d+ operations, linearizable\n/);
   t.regex(stdout, /\n {2}passed: 7\/7 expectations met\n {2}digest +[0-9a-f]{16} over \d+ events/);

@@ -1,5 +1,8 @@
 /** Loads a testcase with `--protocol`, which runs the user's own node in place of the built-in one. */
 
+import { readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { attempt } from '../../base/lib/attempt.ts';
 import { findSimilarName } from '../../base/lib/similar-name.ts';
 import { joinWithAnd, joinWithOr } from '../../base/lib/words.ts';
 import { badUsage } from '../../base/os/user-error.ts';
@@ -13,6 +16,7 @@ import { findAtomicWorkload } from '../../sim/scenario/workload.ts';
 import { bundleProtocol } from '../../systems/protocol/load/bundle.ts';
 import { loadProgram } from '../../systems/protocol/load/load.ts';
 import { getVariation, SCENARIO_NAMES } from '../run/variation.ts';
+import { EXAMPLES_FOLDER } from './examples.ts';
 import { parseScenario } from './parse/scenario-file.ts';
 import { isScenarioFile } from './parse/testcase.ts';
 import type { Testcase, TestcaseText } from './testcase.ts';
@@ -38,11 +42,13 @@ export function prepareOwnNodeTestcase(source: TestcaseText, nodeFile: string): 
   const remarks = Object.keys(set).flatMap(
     (name) => describeIgnored(name, program.getDefaults(), bundle) ?? [],
   );
+  const isShipped =
+    attempt(() => readFileSync(join(EXAMPLES_FOLDER, 'own-node', basename(file)), 'utf8')) === text;
   return {
     ...plain,
     ...getVariation(source),
     source: { ...source, program: bundle },
-    build: (seed) => withOwnNode(plain.build(seed), protocol, file, remarks),
+    build: (seed) => withOwnNode(plain.build(seed), protocol, { file, isShipped }, remarks),
   };
 }
 
@@ -60,7 +66,7 @@ function describeIgnored(name: string, defaults: NodeSettings, bundle: string): 
 function withOwnNode(
   scenario: Scenario,
   protocol: CustomProtocol,
-  file: string,
+  { file, isShipped }: { readonly file: string; readonly isShipped: boolean },
   settingRemarks: readonly string[],
 ): Scenario {
   const { replicas = 0, readQuorum = 0, writeQuorum = 0 } = findOwnQuorums({ protocol }) ?? {};
@@ -69,13 +75,16 @@ function withOwnNode(
   const mayMissWrites =
     !isScenarioFile(file) && checkers.includes('quorum-reads') && readQuorum + writeQuorum <= replicas;
   const ignored = isScenarioFile(file) ? Object.keys(scenario.settings) : [];
-  const remarks = [
-    replaced.length > 0 &&
-      `an own node has no versions that Orrery can read, so the checks of its state replace ${joinWithAnd(replaced)}`,
-    mayMissWrites && 'these quorums need not overlap, so quorum-reads is not checked',
-    ignored.length > 0 &&
-      `the scenario's settings (${ignored.join(', ')}) are for the built-in node; only --set changes those of an own node`,
-  ];
+  // The notes are for the author of a scenario, and a student has not written those of the tutorial.
+  const remarks = isShipped
+    ? []
+    : [
+        replaced.length > 0 &&
+          `an own node has no versions that Orrery can read, so the checks of its state replace ${joinWithAnd(replaced)}`,
+        mayMissWrites && 'these quorums need not overlap, so quorum-reads is not checked',
+        ignored.length > 0 &&
+          `the scenario's settings (${ignored.join(', ')}) are for the built-in node; only --set changes those of an own node`,
+      ];
   return {
     ...scenario,
     protocol,

@@ -47,6 +47,8 @@ export interface RequestCounts {
   /** The total number of requests. */
   readonly asked: number;
   readonly ok: number;
+  /** In a simulated store, the reads among `ok` that found no value. Its checkers do not count those as successes. */
+  readonly notFound?: number;
   readonly failed: number;
   /** Requests with no reply, or with a reply that does not say whether they took effect. */
   readonly unknown: number;

@@ -95,7 +95,7 @@ export function formatScore({
 }
 
 function formatRequestCounts(
-  { requestCounts: { asked: requestCount, ok, failed, unknown }, protocol }: ScenarioResult,
+  { requestCounts: { asked: requestCount, ok, notFound = 0, failed, unknown } }: ScenarioResult,
   { clientCount, planned }: ScenarioClients,
   wording: Wording,
 ): string {
@@ -105,7 +105,8 @@ function formatRequestCounts(
     planned === undefined || requestCount >= planned.operations
       ? formatCount(requestCount, 'request')
       : `${requestCount} of ${formatCount(planned.operations, 'request')}, up to ${wording.time(planned.lastTick)}`;
-  return `${sender} sent ${countText}: ${ok} ok${protocol ? ' or not found' : ''}, ${failed} failed, ${unknown} unknown`;
+  const missing = notFound > 0 ? `, ${formatCount(notFound, 'read')} found no value` : '';
+  return `${sender} sent ${countText}: ${ok - notFound} ok${missing}, ${failed} failed, ${unknown} unknown`;
 }
 
 /** Formats a labeled paragraph, wrapped with a hanging indent. */
