@@ -10,7 +10,7 @@ import { OWN_CODES } from '../../src/runner/report/recording/event-log.ts';
 import { EVENT_KINDS } from '../../src/runner/run/event-kinds.ts';
 import { application, temporaryFolder, testcases } from '../cli/application.ts';
 import { follow } from '../cli/follow.ts';
-import { editReference, OTHER_HASH, writeNode } from '../store/own/edited-node.ts';
+import { editReference, OTHER_HASH, RESTARTS_HEARTBEAT, writeNode } from '../store/own/edited-node.ts';
 import { inBrowser, open, openAt, timeIs } from './page.ts';
 
 /** Starts the command. @returns its process, and the address that it prints */
@@ -197,6 +197,32 @@ inBrowser(
     }
   },
 );
+
+inBrowser('a failure of membership marks its two nodes and no key, and shows their gossip', async (t) => {
+  const protocol = writeNode(t, [RESTARTS_HEARTBEAT]);
+  const { page, complaints } = await openAt(
+    (await play(t, '7-values-survive-random-faults', '--protocol', protocol))[1],
+  );
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.getByText(/last gossip message from n2 after the removal/).waitFor();
+  t.deepEqual((await page.locator('.node.marked').allTextContents()).map((name) => name.trim()).sort(), [
+    'n1',
+    'n2',
+  ]);
+  t.is(await page.locator('.node.replica').count(), 0);
+  await page.locator('[data-tab="messages"]').click();
+  await page.getByRole('button', { name: 'gossip', pressed: true }).waitFor();
+  await page.getByRole('button', { name: 'only between n2 and n1', pressed: true }).waitFor();
+  await page.locator('[data-tab="nodes"]').click();
+  const { height = 0 } = (await page.locator('[data-card="1"]').boundingBox()) ?? {};
+  t.true(height > 0 && height < 100, 'no line of a card wraps');
+  await page.locator('[data-tab="key"]').click();
+  await page.locator('[data-key]').fill('apple');
+  await page.locator('[data-key]').press('Enter');
+  await page.locator('.key td', { hasText: /n3\s+crashed/ }).waitFor();
+  t.deepEqual(complaints, []);
+  await page.close();
+});
 
 test('the session refuses what is no call, and goes on answering', async (t) => {
   const protocol = writeNode(t, 'export default () => ({});');

@@ -114,7 +114,7 @@ function createCard(id: number, { playback, timeline }: Branch, world: WorldStat
   margin: 0;
   padding: 0;
   display: grid;
-  grid-template-columns: repeat(auto-fill, minmax(150px, 1fr));
+  grid-template-columns: repeat(auto-fill, minmax(min(185px, 48%), 1fr));
   gap: 0.5rem;
   max-height: 30rem;
   overflow: auto;
@@ -125,8 +125,8 @@ function createCard(id: number, { playback, timeline }: Branch, world: WorldStat
   text-align: left;
   display: grid;
   align-content: start;
-  gap: 0.25rem;
-  padding: 0.6rem 0.7rem;
+  gap: 0.15rem;
+  padding: 0.35rem 0.7rem;
   border-radius: 10px;
   background: var(--raised);
 }

@@ -8,11 +8,13 @@ export const filter = {
   isShownByLabel: reactive(new Map<string, boolean>()),
   /** If set, only events that involve this node are shown. */
   onlyNode: ref<number>(),
+  /** If set, the diagram shows only the messages between these two nodes, and gossip is not hidden by default. */
+  onlyPair: ref<readonly number[]>(),
 };
 
 /** Gossip and other periodic messages are hidden by default, because they outnumber the rest. */
 export function isShown({ label, family }: MessageGroup): boolean {
-  return filter.isShownByLabel.get(label) ?? family !== 'members';
+  return filter.isShownByLabel.get(label) ?? (family !== 'members' || filter.onlyPair.value !== undefined);
 }
 
 export function findHiddenCodes(playback: Playback): ReadonlySet<number> {

@@ -43,15 +43,18 @@ const runContent = computed(() => {
     .map(({ at: eventIndex }) => eventIndex);
   const { onlyNode } = filter;
   const hiddenCodes = findHiddenCodes(branch.playback);
-  const isUnfiltered = hiddenCodes.size === 0 && onlyNode.value === undefined;
+  const pair: readonly (number | undefined)[] | undefined = filter.onlyPair.value;
+  const isUnfiltered = hiddenCodes.size === 0 && onlyNode.value === undefined && pair === undefined;
   const passesFilter = (eventIndex: number): boolean => {
     const node = onlyNode.value;
     if (node !== undefined && log.node[eventIndex] !== node && log.peer[eventIndex] !== node) return false;
+    if (pair && !(pair.includes(log.node[eventIndex]) && pair.includes(log.peer[eventIndex]))) return false;
     return !hiddenCodes.has(log.message[eventIndex] as number);
   };
   return {
     branch,
     packetIndex: isUnfiltered ? branch.packetIndex : new PacketIndex(log, passesFilter),
+    isOfPair: pair !== undefined,
     markedEvents: Int32Array.from([...requestsAndReplies, ...faultEvents]).sort(),
     lifelines: listLifelines(branch.playback, branch.timeline.rows),
   };
@@ -134,7 +137,7 @@ const summary = computed(() => {
 
 <template>
   <div class="diagram">
-    <MessageFilter />
+    <MessageFilter has-pair-button />
     <canvas
       ref="canvas" role="img" data-diagram
       :aria-label="`Space–time diagram: a line for each node, and messages between them. ${summary}. The list of events says the same in words.`"

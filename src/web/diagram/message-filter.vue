@@ -7,6 +7,8 @@ import { usePlayer } from '../player/player.ts';
 import { listMessageGroups } from '../world/families.ts';
 import { filter, isShown } from './filter.ts';
 
+defineProps<{ hasPairButton?: boolean }>();
+
 const player = usePlayer();
 const { currentBranch } = player;
 const groups = computed(() => (currentBranch.value ? listMessageGroups(currentBranch.value.playback) : []));
@@ -22,6 +24,13 @@ const nodeIds = computed(() => player.currentBranch.value?.timeline.rows.ids ?? 
       @click="filter.isShownByLabel.set(group.label, !isShown(group))"
     >
       <i :style="{ background: `var(--family-${group.family})` }"></i>{{ group.label }}
+    </button>
+    <button
+      v-if="hasPairButton && player.markedNodes.value.length === 2"
+      type="button" class="small" :aria-pressed="filter.onlyPair.value !== undefined"
+      @click="filter.onlyPair.value = filter.onlyPair.value ? undefined : player.markedNodes.value"
+    >
+      only between {{ player.markedNodes.value.map((id) => player.getNodeName(id)).join(' and ') }}
     </button>
     <select v-model="filter.onlyNode.value" class="small" aria-label="Node">
       <option :value="undefined">all nodes</option>

@@ -65,6 +65,8 @@ type Line = readonly [x1: number, y1: number, x2: number, y2: number];
 /** Everything needed to draw one frame of the diagram. */
 export interface DiagramContent {
   readonly branch: Branch;
+  /** Whether only the packets between two nodes are shown. Their gossip then need not be faint. */
+  readonly isOfPair?: boolean;
   /** The packets that pass the filter. */
   readonly packetIndex: PacketIndex;
   /** The indexes of the events that are drawn as marks: requests, replies and faults. */
@@ -191,7 +193,7 @@ export class DiagramPainter {
     sendEventsByFamily.forEach((sendEvents, family) => {
       ctx.strokeStyle = this.#palette.getColor(`family-${FAMILIES[family]}`);
       ctx.fillStyle = ctx.strokeStyle;
-      ctx.globalAlpha = OPACITY[family] ?? 1;
+      ctx.globalAlpha = content.isOfPair ? 1 : (OPACITY[family] ?? 1);
       ctx.lineWidth = family === GOSSIP_INDEX ? 1 : 1.4;
       ctx.setLineDash(family === LOST ? [4, 4] : []);
       ctx.beginPath();

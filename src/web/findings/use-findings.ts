@@ -53,10 +53,17 @@ export function useFindings(player: Player, linkHasTime: () => boolean): Finding
     else select(firstFinding);
   });
 
+  watch(selected, (finding) => {
+    player.markedNodes.value = finding?.markedNodes ?? [];
+  });
+
   function selectWithoutSeeking(finding: ShownFinding): void {
     selected.value = finding;
     const [branch, index] = [player.currentBranch.value, summary.value?.findings.indexOf(finding) ?? -1];
     if (branch === undefined || index < 0) return;
+    // The player opens with the first key, which has nothing to do with a failure of membership.
+    if (finding.markedNodes && player.selectedKey.value === branch.playback.keys[0])
+      player.selectedKey.value = undefined;
     story.value = undefined;
     void player.runSource.call('explainFinding', branch.runId, index).then((loadedStory) => {
       if (player.currentBranch.value === branch && selected.value === finding) story.value = loadedStory;
@@ -66,7 +73,7 @@ export function useFindings(player: Player, linkHasTime: () => boolean): Finding
   function select(finding: ShownFinding): void {
     selectWithoutSeeking(finding);
     player.isPlaying.value = false;
-    if (finding.key !== undefined) player.selectedKey.value = finding.key;
+    if (finding.key !== undefined || finding.markedNodes) player.selectedKey.value = finding.key;
     if (player.currentBranch.value?.playback.runsOwnNode)
       player.setVisibleRange(viewAround(finding.from, finding.to + 1, player.fullRange));
     player.goToEventCount(finding.moment);

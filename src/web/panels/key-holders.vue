@@ -71,6 +71,11 @@ const emptyReason = computed(() => {
     : 'no node stores the key now';
 });
 
+function isCrashed(node: number): boolean {
+  const row = player.currentBranch.value?.timeline.rows.rowOf(node) ?? -1;
+  return player.world.value?.nodeStates[row] === 'crashed';
+}
+
 function handleKeyInput(event: Event) {
   const { value } = event.target as HTMLInputElement;
   player.selectedKey.value = value === '' ? undefined : value;
@@ -93,6 +98,7 @@ function handleKeyInput(event: Event) {
       {{ viewpointLabel }}:
       <span v-for="(id, index) in replicas" :key="id" class="replica">
         <b>{{ formatReplicaRole(index).toLowerCase() }}</b> {{ player.getNodeName(id) }}
+        <span v-if="isCrashed(id)" class="crashed">crashed</span>
       </span>
     </p>
     <table class="small">
@@ -102,7 +108,11 @@ function handleKeyInput(event: Event) {
           v-for="{ node, value, version } in storedRecords" :key="node"
           :class="{ stale: version !== newestVersion }"
         >
-          <td>{{ player.getNodeName(node) }}<span v-if="!replicas.includes(node)" class="muted"> no replica</span></td>
+          <td>
+            {{ player.getNodeName(node) }}
+            <span v-if="isCrashed(node)" class="crashed">crashed</span>
+            <span v-else-if="!replicas.includes(node)" class="muted">no replica</span>
+          </td>
           <td class="mono value"><LegibleText :text="value === null ? 'deleted' : formatValue(value)" /></td>
           <td class="mono">{{ version }}</td>
         </tr>
@@ -121,6 +131,7 @@ input { width: 100%; }
 .replica b { color: var(--accent); font-weight: 600; }
 td, th { padding: 0.15rem 0.5rem 0.15rem 0; vertical-align: top; }
 .value { overflow-wrap: anywhere; }
+.crashed { color: var(--bad); }
 .stale td { color: var(--muted); }
 .stale td:last-child::after { content: " older"; color: var(--warning); }
 </style>

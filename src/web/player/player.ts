@@ -42,6 +42,8 @@ export class Player {
   readonly selectedNode: Ref<number | undefined> = ref();
   /** The key whose replicas are highlighted. */
   readonly selectedKey: Ref<string | undefined> = ref();
+  /** The nodes that the selected failure of membership is about. */
+  readonly markedNodes: ShallowRef<readonly number[]> = shallowRef([]);
   /** A checked history, shown instead of a run. */
   readonly history: ShallowRef<HistoryReport | undefined> = shallowRef();
   readonly isBusy = ref(false);

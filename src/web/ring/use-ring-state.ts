@@ -103,6 +103,8 @@ export function useRingState(
     if (suspectingCount > 0) remarks.push(`suspected by ${suspectingCount}`);
     if (hasOtherRing) remarks.push('its ring differs from the majority');
     if (differs) remarks.push('differs in the compared run');
+    const isMarked = player.markedNodes.value.includes(id);
+    if (isMarked) remarks.push('part of the failure');
     const fitsWarning = radius >= MIN_WARNING_RADIUS;
     return {
       ...placedNode,
@@ -112,6 +114,7 @@ export function useRingState(
       color: `var(--${hostColorName(host)})`,
       classes: {
         selected: isSelected,
+        marked: isMarked,
         suspected: isSuspected,
         unknown: opinion === OPINION.unknown,
         replica: replicaIndex >= 0,

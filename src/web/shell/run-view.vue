@@ -2,10 +2,11 @@
 // The main layout for a run: the headline, the timeline, the ring (two rings when comparing runs), the detail
 // tabs, and the list of branches (the original run and its reruns with changes).
 
-import { type Component, nextTick } from 'vue';
+import { type Component, nextTick, watch } from 'vue';
 import type { OperationBar } from '../../runner/report/recording/playback.ts';
 import TimeSection from '../band/time-section.vue';
 import type { Branch } from '../branches/branch.ts';
+import { filter } from '../diagram/filter.ts';
 import { isAboutOperation } from '../findings/finding-events.ts';
 import RunHeadline from '../findings/run-headline.vue';
 import type { Findings } from '../findings/use-findings.ts';
@@ -27,6 +28,13 @@ const props = defineProps<{
 }>();
 
 const player = usePlayer();
+watch(
+  player.markedNodes,
+  (nodes) => {
+    filter.onlyPair.value = nodes.length === 2 ? nodes : undefined;
+  },
+  { immediate: true },
+);
 
 /** Selects the failure that belongs to the operation, if there is one. Otherwise seeks to the operation. */
 function selectOperation(operation: OperationBar) {
