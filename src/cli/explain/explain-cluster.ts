@@ -61,7 +61,8 @@ export function explainCluster(
   const reruns = mayRun && beginReruns(run, row.checker, witness, mayRun);
   const proof = reruns && tellReruns(reruns, story.lines);
   err.clearProgress();
-  const cutLine = 'the run also fails without its later faults, so the rest tells that shorter run';
+  const isAlike = witness.events[0]?.tick === whole.witness.events[0]?.tick;
+  const cutLine = `the run also fails without its later faults, so the rest tells that shorter run${isAlike ? '' : `: ${witness.why}`}`;
   const results = [...(cut ? [cutLine] : []), ...(proof?.lines ?? [])].flatMap((line) =>
     wrapText(`– ${line}`, '  ', '    '),
   );

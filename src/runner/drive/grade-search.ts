@@ -25,6 +25,7 @@ import type { SavedRun } from '../search/grade/earlier-cause.ts';
 import { StoreGrading } from '../search/grade/grade-store.ts';
 import type { GradingOptions } from '../search/grade/grader.ts';
 import type { Row } from '../search/grade/row.ts';
+import { LostWorkerError } from '../search/pool/worker-pool.ts';
 import { placeFindings, readFindings, saveFindings } from './grade-findings.ts';
 import { toGrader } from './grade-tasks.ts';
 import { createBaselineWorker, measureBaselines } from './measure-baselines.ts';
@@ -133,10 +134,15 @@ async function gradeStore(
     );
   const first = createBaselineWorker({ signal: interruption });
   const source = testcase.unmeasured?.source ?? testcase.source;
+  const toObstacle = (error: unknown): SavedRun => {
+    if (error instanceof LostWorkerError && !interruption?.aborted) return { obstacle: error.message };
+    first.close();
+    throw error;
+  };
   showProgress('playing the saved runs');
   await checkSavedRuns(
     earlier,
-    (finding) => first.run({ source, finding, rowNames }) as Promise<SavedRun | null>,
+    (finding) => first.run({ source, finding, rowNames }).catch(toObstacle) as Promise<SavedRun | null>,
     (cause) => search.onSavedRun?.(name, summarizeEarlier(cause, earlier)),
   );
   showProgress('measuring the baseline');

@@ -3,11 +3,9 @@
  * its saved baseline, which the fix may have outdated, so the answer decides no cell.
  */
 
-import { catchError } from '../../base/lib/attempt.ts';
 import { getOrAdd } from '../../check/collections.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { withoutSnapshots } from '../../systems/native/snapshot/host-snapshots.ts';
-import { TracerError } from '../../systems/sandbox/tracer-error.ts';
 import { isUserError } from '../open/internal-error.ts';
 import { prepareTestcase } from '../open/load.ts';
 import type { TestcaseText } from '../open/testcase.ts';
@@ -16,7 +14,6 @@ import { isChosenRow } from '../search/grade/choose-rows.ts';
 import { diagnose } from '../search/grade/diagnose.ts';
 import type { EarlierCause, SavedRun } from '../search/grade/earlier-cause.ts';
 import { runGraded } from '../search/grade/graded-run.ts';
-import { LostWorkerError } from '../search/pool/worker-pool.ts';
 import { readNearFinding, readScenario } from './read-finding.ts';
 
 export interface SavedRunTask {
@@ -25,7 +22,7 @@ export interface SavedRunTask {
   readonly rowNames: readonly string[] | undefined;
 }
 
-/** Gives each cause that has broken a promise the answer of its first saved run that can be played. */
+/** Gives each cause that has broken a promise the answer of its first saved run whose row is chosen. */
 export async function checkSavedRuns(
   causes: readonly EarlierCause[],
   play: (finding: string) => Promise<SavedRun | null>,
@@ -34,11 +31,7 @@ export async function checkSavedRuns(
   const runs = new Map<string, Promise<SavedRun | null>>();
   for (const cause of causes)
     for (const earlier of cause.failures.filter(({ promised }) => promised)) {
-      const run = await getOrAdd(runs, earlier.file, () => play(earlier.file)).catch((error: unknown) => {
-        // The rows meet the same trouble, and report it.
-        if (isUserError(error) || error instanceof LostWorkerError) return null;
-        throw error;
-      });
+      const run = await getOrAdd(runs, earlier.file, () => play(earlier.file));
       if (run === null) continue;
       cause.addSavedRun(earlier, run);
       onAnswer(cause);
@@ -46,18 +39,28 @@ export async function checkSavedRuns(
     }
 }
 
-/** Returns null if its row is left out, if it has no saved baseline, or if the scenario no longer allows its faults. */
-export function playSavedRun({ source, finding, rowNames }: SavedRunTask): SavedRun | null {
+/** Returns null if its row is left out. The rows meet any error of the scenario too, and then report it in full. */
+export function playSavedRun(task: SavedRunTask): SavedRun | null {
+  try {
+    return play(task);
+  } catch (error) {
+    if (!isUserError(error)) throw error;
+    return { obstacle: `it could not be played: ${error.message.split('\n')[0]}` };
+  }
+}
+
+function play({ source, finding, rowNames }: SavedRunTask): SavedRun | null {
   const saved = readScenario(finding);
   if (!isChosenRow(saved.finding?.row, rowNames)) return null;
   const baseline = { ...saved.baseline, canDelete: saved.workload?.deletes === true };
   const testcase = prepareTestcase({ ...source, baseline });
-  if (!saved.baseline && testcase.unmeasured?.needs.norm) return null;
-  if (!readNearFinding(finding, testcase, () => {}).scenario) return null;
+  if (!saved.baseline && testcase.unmeasured?.needs.norm)
+    return { obstacle: 'it has no saved baseline, since that had failed too' };
+  if (!readNearFinding(finding, testcase, () => {}).scenario)
+    return { obstacle: 'the scenario no longer allows its faults' };
   const plan = { kind: 'repeated', schedule: toSchedule(saved) } as const;
   const scenario = withSavedLimits(withRoundsPlan(testcase.build(saved.seed), plan), saved);
-  const result = catchError(TracerError, () => withoutSnapshots(() => runGraded(scenario)));
-  if (result instanceof Error) return null;
+  const result = withoutSnapshots(() => runGraded(scenario));
   const failures = result.failures.map((failure) => {
     const { run: _, ...described } = failure;
     return { ...described, diagnosis: diagnose(failure) };

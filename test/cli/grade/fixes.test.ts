@@ -1,5 +1,5 @@
 /** The way from a finding to its fix, with the printed commands. */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import test from 'ava';
 import { formatStoreScenario, LOG_STORE } from '../../runner/search/grade/stores.ts';
@@ -12,6 +12,7 @@ const GRADE = 'grade orrery.yaml --rows crash-all --fail-fast --seeds 1 --no-cov
 function createProject(t, store, rest = SWARM) {
   const folder = dirname(writeProject(t, formatStoreScenario({ rest }), { 'store.js': store }));
   return {
+    folder,
     run: (words) => runApplication(words.split(' '), folder),
     read: (name) => readFileSync(join(folder, name), 'utf8'),
     edit: (text) => writeFileSync(join(folder, 'store.js'), text),
@@ -21,14 +22,14 @@ function createProject(t, store, rest = SWARM) {
 const countCrashes = (text) => text.match(/crash: /g).length;
 
 test('grade saves the cut run beside the whole one, and a check of a fix answers with it first', (t) => {
-  const { run, read, edit } = createProject(t, LOG_STORE);
+  const { folder, run, read, edit } = createProject(t, LOG_STORE);
   const first = run(`${GRADE} --workers 2`);
   const [cut, whole] = ['', '.whole'].map((name) => read(`out/grade/orrery/crash-all-1${name}.yaml`));
   t.is(countCrashes(cut), 1);
   t.true(countCrashes(whole) > 1);
   t.is(/key: .*/.exec(cut)[0], /key: .*/.exec(whole)[0]);
-  t.regex(first.stdout, /The page also has \d+ rows without a full run/);
-  t.notRegex(first.stdout, /has had no run|--rows skipped/);
+  t.regex(first.stdout, /The page also has the names of the rows that --rows skipped/);
+  t.notRegex(first.stdout, /has had no run|kill-all/);
 
   const { stdout } = run('explain out/grade/orrery/crash-all-1.yaml');
   t.regex(
@@ -44,6 +45,11 @@ test('grade saves the cut run beside the whole one, and a check of a fix answers
     /the saved run fails again: a write is acknowledged before any copy is synced.*rows planned/s,
   );
   t.regex(read(/explain (\S+)/.exec(again.stdout)[1]), /unshrunk: crash-all-1\.whole\.yaml/);
+
+  cpSync(join(folder, 'out'), join(folder, 'other'), { recursive: true });
+  // The bug is still there, but the power now fails before the store accepts a write.
+  edit(LOG_STORE.replace('try {', "if (Date.now() % 60000 < 900) return 'error'; $&"));
+  t.regex(run(`${GRADE} --workers 1 --out other`).stderr, /undecided \(no write has succeeded before/);
 
   // The fix is right, and a second bug shows only after more restarts than the cut run has.
   edit(`${LOG_STORE.replace('process.env.SYNC', 'true')}
@@ -65,7 +71,7 @@ test('a saved run whose crash point is gone is undecided', (t) => {
   t.is(run(`${GRADE} --workers 1`).status, 1);
   edit(synced);
   const { status, stderr } = run(`${GRADE} --workers 1`);
-  t.regex(stderr, /the saved run is undecided: .*no host has reached the crash point/);
+  t.regex(stderr, /the saved run is undecided \(no host has reached the crash point/);
   t.is(status, 0);
 });
 

@@ -101,11 +101,10 @@ export function listCauses(table: StoreTable): readonly Cause[] {
 
 /** Says how an earlier cause has shown again. */
 export function describeReturn(failures: readonly TableFailure[]): string {
+  const failsAgain = failures.some((one) => one.savedFaultsFail);
   if (failures.some((one) => one.savedRunPasses))
-    return `${SAVED_RUN_TEXTS.passed}, but another run has the same symptom`;
-  return failures.some((one) => one.savedFaultsFail)
-    ? 'the saved faults fail again'
-    : 'the same symptom in another run';
+    return `${SAVED_RUN_TEXTS.passed}, but ${failsAgain ? 'a retest of the saved faults fails' : 'another run has the same symptom'}`;
+  return failsAgain ? 'the saved faults fail again' : 'the same symptom in another run';
 }
 
 export function summarizeCause(failure: Pick<TableFailure, 'diagnosis' | 'checker'>): string {
@@ -150,9 +149,8 @@ export function describeUnseen({ unseen }: StoreTable): readonly string[] {
 }
 
 export function describeEarlier({ summary, runs, savedRun }: EarlierSummary): string {
+  const reason = savedRun && 'reason' in savedRun ? ` (${getLabel(savedRun.reason)})` : '';
   const search = runs > 0 && `not seen in ${formatCount(runs, 'run')}`;
-  const results = [savedRun && SAVED_RUN_TEXTS[savedRun.verdict], search].filter(Boolean);
-  const reason = savedRun && 'reason' in savedRun && getLabel(savedRun.reason);
-  const detail = reason ? `; in the saved run, ${reason}` : '';
-  return `${results.join('; ') || 'could not be checked'}: ${summary}${detail}`;
+  const results = [savedRun && SAVED_RUN_TEXTS[savedRun.verdict] + reason, search].filter(Boolean);
+  return `${results.join('; ') || 'could not be checked'}: ${getLabel(summary)}`;
 }

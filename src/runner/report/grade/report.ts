@@ -234,7 +234,9 @@ export function summarizeEarlier(cause: EarlierCause, all: readonly EarlierCause
   const others = all.filter((other) => other !== cause).flatMap(describe);
   const names = describe(cause);
   return {
-    summary: names.find((name) => !others.includes(name)) ?? `${names[1]}`,
+    summary: others.includes(`${names[0]}`)
+      ? (names.find((name) => !others.includes(name)) ?? `${names[1]}`)
+      : (cause.failures[0]?.diagnosis?.summary ?? `${names[0]}`),
     runs: cause.cleanRuns,
     ...(cause.savedRun && { savedRun: cause.savedRun.answer }),
   };

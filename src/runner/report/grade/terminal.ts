@@ -102,9 +102,10 @@ function formatStore(whole: StoreTable, files: readonly string[], paint: Paint):
 /** After a broken promise, what never ran would only distract from the bug. */
 function omitUnrun(whole: StoreTable): { readonly table: StoreTable; readonly note: readonly string[] } {
   const rows = whole.rows.filter(({ runs }, index) => runs > 0 || index === 0);
-  const count = whole.rows.length - rows.length + (whole.leftOut?.length ?? 0);
+  const count = whole.rows.filter((row) => !rows.includes(row) && !row.notApplicable).length;
   const parts = [
     ...(count > 0 ? [`${formatCount(count, 'row')} without a full run`] : []),
+    ...(whole.leftOut?.length ? ['the names of the rows that --rows skipped'] : []),
     ...(whole.codeCoverage?.share ? ['the code coverage'] : []),
   ];
   return {

@@ -27,10 +27,10 @@ export interface DueRun {
 }
 
 /** A saved run that was played on today's scenario, before the baseline. */
-export interface SavedRun {
-  readonly grade: RunGrade;
-  readonly failures: readonly RunFailure[];
-}
+export type SavedRun =
+  | { readonly grade: RunGrade; readonly failures: readonly RunFailure[] }
+  /** Why it could not be played. */
+  | { readonly obstacle: string };
 
 /** `other`: it breaks a promise, but not by this cause. */
 export type SavedRunAnswer =
@@ -119,15 +119,8 @@ export class EarlierCause {
     return saved && (row.situation.isExtra || saved.begunCount <= row.begunCount) ? { row, saved } : { row };
   }
 
-  addSavedRun(earlier: EarlierFailure, { grade, failures }: SavedRun): void {
-    const broken = failures.filter(({ breaksPromise }) => breaksPromise);
-    const reason = grade.missedFault ?? findDoubt(earlier.checker, grade);
-    const [other] = broken;
-    let answer: SavedRunAnswer =
-      reason !== undefined ? { verdict: 'undecided', reason } : { verdict: 'passed' };
-    if (other) answer = { verdict: 'other', reason: other.diagnosis?.summary ?? other.key };
-    if (broken.some((now) => hasSameCause(earlier, now))) answer = { verdict: 'failed' };
-    this.savedRun = { earlier, answer };
+  addSavedRun(earlier: EarlierFailure, run: SavedRun): void {
+    this.savedRun = { earlier, answer: judgeSavedRun(earlier, run) };
   }
 
   /** A saved run that has passed need not be played again, and counts as the first run with those faults. */
@@ -148,8 +141,18 @@ export class EarlierCause {
     if (place === undefined || (isCut && !(place.saved === saved && place.earlier.promised))) return;
     const isClean =
       findDoubt(place.earlier.checker, grade) === undefined && !findDiskGap(row.situation, [grade]);
-    this.#runs.push({ row, saved, isClean });
+    this.#runs.push({ row, saved, isClean: isClean && !(isCut && grade.missedFault) });
   }
+}
+
+function judgeSavedRun(earlier: EarlierFailure, run: SavedRun): SavedRunAnswer {
+  if ('obstacle' in run) return { verdict: 'undecided', reason: run.obstacle };
+  const broken = run.failures.filter(({ breaksPromise }) => breaksPromise);
+  if (broken.some((now) => hasSameCause(earlier, now))) return { verdict: 'failed' };
+  if (broken[0]) return { verdict: 'other', reason: broken[0].diagnosis?.summary ?? broken[0].key };
+  // The reads may have failed a stronger model than the promised one.
+  const reason = run.grade.missedFault ?? findDoubt(earlier.checker, { ...run.grade, failed: [] });
+  return reason === undefined ? { verdict: 'passed' } : { verdict: 'undecided', reason };
 }
 
 /** Says why a run does not show that a checker has passed. */

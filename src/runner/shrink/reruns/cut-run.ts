@@ -24,25 +24,26 @@ export interface Symptom {
   readonly kind: string;
   readonly cause: string;
   readonly host: number;
-  /** When the first lost write was sent. */
-  readonly writeTick: number | undefined;
+  /** When the first lost write was sent, or 0. */
+  readonly writeTick: number;
 }
 
 export function toSymptom({ hosts }: Scenario, checker: string, witness: TraceWitness): Symptom {
   const { kind, cause, node = 1, lostCount, events } = witness;
-  const writeTick = lostCount ? events[0]?.tick : undefined;
+  const writeTick = lostCount ? (events[0]?.tick ?? 0) : 0;
   return { checker, kind, cause: `${cause}`, host: hostNumber(node, hosts.length), writeTick };
 }
 
 /**
- * Another write may be lost to another bug, and servers may die for several reasons in one run. Of the hosts that stay
- * down, a witness names only the first, so one that names a later host shows that this one has started.
+ * Servers may die for several reasons in one run. Of the hosts that stay down, a witness names only the first, so one that
+ * names a later host shows that this one has started. A later write may be lost to another bug, but a shorter run can
+ * show the loss of an earlier one, whose key it no longer overwrites.
  */
 export function showsSymptom(scenario: Scenario, { checker, witness }: JudgedRow, symptom: Symptom): boolean {
   if (checker !== symptom.checker || witness?.kind !== symptom.kind) return false;
   const { cause, host, writeTick } = toSymptom(scenario, checker, witness);
   return (
-    writeTick === symptom.writeTick &&
+    writeTick <= symptom.writeTick &&
     (checker === 'no-panic' ? cause === symptom.cause : host <= symptom.host)
   );
 }

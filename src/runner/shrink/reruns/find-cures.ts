@@ -42,7 +42,7 @@ const MAX_SINGLE_FILES = 4;
 export class Reruns {
   readonly run: Observation;
   /** The latest power failure at which a rescue has passed, although perhaps only because later crashes hit other moments. */
-  doubt: { readonly kind: 'points' | 'timing'; readonly tick: number } | undefined;
+  doubt: { readonly kind: 'points' | 'timing' | 'undecided'; readonly tick: number } | undefined;
   isOutOfBudget = false;
   readonly #symptom: Symptom;
   readonly #mayRun: () => boolean;
@@ -92,9 +92,10 @@ export class Reruns {
       .filter(({ kind }) => kind !== 'crash-at');
     if (crash === undefined) return false;
     const rerun = this.#rerun(() => playRun(delayFrom(scenario, crash.at)));
-    if (listRows(rerun).some(({ checker, witness }) => witness && checker === this.#symptom.checker))
-      return false;
-    if (!this.isOutOfBudget) this.doubt = { kind: 'timing', tick: cureTick };
+    const { checker, kind } = this.#symptom;
+    if (listRows(rerun).some((row) => row.checker === checker && row.witness?.kind === kind)) return false;
+    if (!this.isOutOfBudget)
+      this.doubt = { kind: this.#holds(rerun) ? 'timing' : 'undecided', tick: cureTick };
     return true;
   }
 

@@ -103,10 +103,12 @@ function tellDoubt({ run, doubt, isOutOfBudget }: Reruns): string | false {
     return (
       hasLoss && !isOutOfBudget && 'no lost change was shown to matter: no rerun that kept some has passed'
     );
-  const reason =
-    doubt.kind === 'points'
-      ? 'its later crashes come at other points'
-      : `neither does one that only delays a later crash by ${SHIFT_TICKS} ms`;
+  const delayed = `one that only delays a later crash by ${SHIFT_TICKS} ms`;
+  const reason = {
+    points: 'its later crashes come at other points',
+    timing: `neither does ${delayed}`,
+    undecided: `${delayed} does not show the failure either`,
+  }[doubt.kind];
   return `a rerun that keeps changes lost at ${createWording(run.scenario).time(doubt.tick)} does not fail, but ${reason}, so it proves nothing`;
 }
 

@@ -49,7 +49,7 @@ test.serial(
 
     write('store.js', 'throw new Error("no configuration")');
     const broken = await grade();
-    t.regex(broken, /no configuration.* fails in another way: a write is.* no fault was tried/);
+    t.regex(broken, /no configuration.* fails in another way \(an error.*: a write is.* no fault was tried/);
     t.notRegex(broken, /writes kept|has had no run/);
 
     write('store.js', LOG_STORE.replace('process.env.SYNC', 'true'));
@@ -86,7 +86,7 @@ test.serial(
     write(path, JSON.stringify({ stores }));
     t.regex(
       await run('grade a.yaml --fail-fast'),
-      /the saved faults fail again, in .* fails in another way: other.* status 1/,
+      /the saved faults fail again, in .* fails in another way .*: other.* status 1/,
     );
     write('store.js', LOG_STORE.replace('process.env.SYNC', 'true'));
     const [, command] = /check a fix of \(1\): .*?(grade .* --from 3 --rows crash-all)/.exec(said);
@@ -186,7 +186,7 @@ test.serial('a new bug in the same row does not overwrite the faults of an open 
   write('store.js', `${LOG_STORE} fs.writeFileSync('lock', '', { flag: 'wx', flush: true });`);
   t.regex(
     await run('grade a.yaml --seeds 1 --rows crash-all'),
-    /Earlier causes: the saved run fails in another way: a write/,
+    /Earlier causes: the saved run fails in another way .*: a write/,
   );
   t.is(readFileSync(path, 'utf8'), saved);
 });

@@ -181,6 +181,8 @@ test('a saved run passes only if its faults took effect, its checker decided, an
   for (const [run, verdict] of [
     [{}, 'passed'],
     [{ failures: [failure('register', false)] }, 'passed'],
+    [{ grade: { failed: [checker] }, failures: [{ ...loss(), breaksPromise: false }] }, 'passed'],
+    [{ obstacle: 'it has no saved baseline' }, 'undecided'],
     [{ failures: [loss('other'), loss()] }, 'failed'],
     [{ failures: [loss('other')] }, 'other'],
     [{ grade: { missedFault: 'no thread was stalled' } }, 'undecided'],
@@ -201,8 +203,9 @@ test('only a saved run that has passed counts as a run of its cause, and it deci
     { earlier: [answer({ grade: { missedFault: 'no thread was stalled' } })] },
   );
   t.regex(open.order, /^no-fault \(kill\) kill \(kill\) kill /);
-  t.regex(describeUnseen(open)[0], /^the saved run is undecided; .*no thread was stalled$/);
-  const failing = await regrade([], { kill: { failures: [loss()] } }, { earlier: [answer({})] });
+  t.regex(describeUnseen(open)[0], /^the saved run is undecided \(no thread was stalled\); not seen/);
+  const kill = ({ trial }) => !trial && { failures: [loss()] };
+  const failing = await regrade([], { kill }, { earlier: [answer({})] });
   t.is(failing.verdict, 'failed');
   t.regex(listCauses(failing)[0].title, /the saved run passes now, but another run has the same symptom/);
 });
