@@ -83,6 +83,8 @@ const COMMANDS: readonly (readonly [line: string, status: number, says: RegExp])
   ['protocols/a-term-has-one-leader.yaml --report', 0, /report\.html/],
   ['sweep protocols/a-term-has-one-leader.yaml --seeds 1..20', 0, /20 runs/],
   ['grade read.conf --seeds 2', 0, /40\/40 {2}2 of 2 seeds/],
+  ['examples own-node --copy .', 0, /my-node\.py.*orrery\.py/s],
+  ['singlefailure.conf --protocol own-node/my-node.ts', 1, /10\/30 points/],
   ['verify read.conf', 0, /alike|same/],
   ['explain a-later-read-goes-back --futures 0', 0, /returns an\s+older value/],
   ['replay out/read/2 --node n2 --until 3', 0, /n2 starts/],
@@ -108,6 +110,11 @@ for (const [line, status, says] of COMMANDS)
     t.is(ended.status, status, ended.stdout + ended.stderr);
     t.regex(ended.stdout + ended.stderr, says);
   });
+
+needs('python3').serial('the skeleton in Python runs from the package, even without its library beside it', (t) => {
+  rmSync(join(installed.folder, 'own-node/orrery.py'));
+  t.regex(installed.run(['singlefailure.conf', '--protocol', 'own-node/my-node.py']).stdout, /10\/30 points/);
+});
 
 test.serial('below the project, a missing package is to be installed into the project', (t) => {
   const below = `${installed.folder}/below`;

@@ -52,11 +52,13 @@ export function fillBuffer(fd: number, buffer: Buffer): Buffer {
   return buffer.subarray(0, length);
 }
 
-function readSome(fd: number, buffer: Buffer, offset: number): number {
+export function readSome(fd: number, buffer: Buffer, offset: number): number {
   for (;;) {
     try {
       return readSync(fd, buffer, offset, buffer.length - offset, /* current position */ null);
     } catch (error) {
+      // A signal, such as a profiler's, has interrupted the read.
+      if (isSystemError(error) && error.code === 'EINTR') continue;
       if (!isSystemError(error) || error.code !== 'EAGAIN') throw error;
       // The pipe is empty, and another process sharing it has made it non-blocking.
       waitForPipe();

@@ -7,7 +7,7 @@ import type { OpenedRun } from '../../runner/open/open-run.ts';
 import { formatReply } from '../../runner/report/session/reply-json.ts';
 import { Session } from '../../runner/report/session/session.ts';
 import type { RunRequest, Simulator } from '../../runner/report/session/simulator.ts';
-import type { CustomProtocol } from '../../sim/scenario/protocol-program.ts';
+import { type CustomProtocol, hasNodeProcesses } from '../../sim/scenario/protocol-program.ts';
 import { runWithTimeLimit } from '../../systems/sandbox/load/watchdog.ts';
 import { isFromThisPage, reply } from './run-routes.ts';
 
@@ -54,8 +54,11 @@ export class SessionRoute {
     const query = (): void => {
       result = Reflect.apply(this.#session[method], this.#session, args);
     };
-    if (runWithTimeLimit(query, QUERY_LIMIT_MS)) return result;
-    throw badInput('the node does not answer; look for an endless loop in replicas, records or state');
+    // A node in a process has a deadline of its own, and an interrupted query would leave its process behind.
+    if (hasNodeProcesses(this.#protocol)) query();
+    else if (!runWithTimeLimit(query, QUERY_LIMIT_MS))
+      throw badInput('the node does not answer; look for an endless loop in replicas, records or state');
+    return result;
   }
 
   #open(request: RunRequest): ReturnType<Simulator['open']> {

@@ -13,6 +13,12 @@ import { findOwnQuorums } from '../../sim/scenario/own-node.ts';
 import type { CustomProtocol, NodeSettings } from '../../sim/scenario/protocol-program.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { findAtomicWorkload } from '../../sim/scenario/workload.ts';
+import {
+  hashNodeProgram,
+  isNodeProgram,
+  loadNodeProgram,
+  MAX_NODE_PROCESSES,
+} from '../../systems/line-protocol/load.ts';
 import { bundleProtocol } from '../../systems/protocol/load/bundle.ts';
 import { loadProgram } from '../../systems/protocol/load/load.ts';
 import { getVariation, SCENARIO_NAMES } from '../run/variation.ts';
@@ -30,14 +36,19 @@ export function prepareOwnNodeTestcase(source: TestcaseText, nodeFile: string): 
   const { file, text, set = {} } = source;
   const obstacle = isScenarioFile(file) ? findObstacle(parseScenario(text, file), nodeFile) : undefined;
   if (obstacle !== undefined) throw badUsage(`${file} cannot run with --protocol: ${obstacle}`);
-  const bundle = source.program ?? bundleProtocol('.', nodeFile);
-  const program = loadProgram(bundle, nodeFile);
+  const bundle = isNodeProgram(nodeFile) ? undefined : (source.program ?? bundleProtocol('.', nodeFile));
+  const program = bundle === undefined ? loadNodeProgram(nodeFile) : loadProgram(bundle, nodeFile);
   const scenarioValues: Record<string, string> = {};
   const settings: Record<string, unknown> = {};
   for (const [name, value] of Object.entries(set))
     if (SCENARIO_NAMES.includes(name)) scenarioValues[name] = value;
     else settings[name] = parseSetting(name, value, program.getDefaults(), nodeFile);
   const plain = prepareVariedTestcase({ ...source, set: source.set && scenarioValues });
+  const nodeCount = bundle === undefined ? plain.build(plain.seed).hosts.length : 0;
+  if (nodeCount > MAX_NODE_PROCESSES)
+    throw badUsage(
+      `${file} has ${nodeCount} nodes, but each node of ${nodeFile} is a process; allowed: at most ${MAX_NODE_PROCESSES}`,
+    );
   const protocol = { file: nodeFile, program, ownNode: { settings } };
   const remarks = Object.keys(set).flatMap(
     (name) => describeIgnored(name, program.getDefaults(), bundle) ?? [],
@@ -47,16 +58,21 @@ export function prepareOwnNodeTestcase(source: TestcaseText, nodeFile: string): 
   return {
     ...plain,
     ...getVariation(source),
-    source: { ...source, program: bundle },
+    source: { ...source, program: bundle ?? hashNodeProgram(nodeFile) },
     build: (seed) => withOwnNode(plain.build(seed), protocol, { file, isShipped }, remarks),
   };
 }
 
 /** Says why a value of `--set` does not reach the node. */
-function describeIgnored(name: string, defaults: NodeSettings, bundle: string): string | undefined {
+function describeIgnored(
+  name: string,
+  defaults: NodeSettings,
+  bundle: string | undefined,
+): string | undefined {
   if (!(name in defaults)) return undefined;
   if (SCENARIO_NAMES.includes(name))
     return `--set ${name} changes the scenario, and not the node's setting ${name}; rename that setting`;
+  if (bundle === undefined) return undefined;
   // Matches `.name`, `["name"]` and `{ name } =`.
   const word = name.replaceAll(/\W/g, '\\$&');
   if (new RegExp(`[."]${word}\\b|\\b${word}\\b[^{}]*\\}\\s*[=),]`).test(bundle)) return undefined;
@@ -122,7 +138,7 @@ function parseSetting(name: string, text: string, defaults: NodeSettings, nodeFi
   if (!names.includes(name)) {
     const similar = findSimilarName(name, names);
     throw badUsage(
-      `--set ${name}: ${nodeFile} has no such setting${similar === undefined ? '' : ` (did you mean ${similar}?)`}; add it to export const settings = { … }, or choose ${joinWithOr(names)}`,
+      `--set ${name}: ${nodeFile} has no such setting${similar === undefined ? '' : ` (did you mean ${similar}?)`}; add it to ${isNodeProgram(nodeFile) ? 'its settings' : 'export const settings = { … }'}, or choose ${joinWithOr(names)}`,
     );
   }
   if (Object.isFrozen(defaults))

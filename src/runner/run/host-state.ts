@@ -1,7 +1,9 @@
 import type { Key } from '../../base/model/ids.ts';
 import type { Tick } from '../../base/model/time.ts';
+import type { ServingNode } from '../../sim/clients/serving-node.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { MemberRow, VisibleRecord } from '../../sim/world/hosted-node.ts';
+import type { World } from '../../sim/world/world.ts';
 import { simulate } from './simulate.ts';
 import { TRACE_FORMAT } from './trace.ts';
 
@@ -35,8 +37,16 @@ export interface HostState {
  * @param node a current node ID or a host number
  */
 export function simulateHostState(scenario: Scenario, tick: Tick, node: number): HostState | undefined {
+  let state: HostState | undefined;
+  const onEnd = (world: World<ServingNode>): void => {
+    state = readHostState(world, tick, node);
+  };
   // `stopTick` is exclusive. Stopping there leaves the hosts as they were at the end of `tick`.
-  const { world } = simulate({ ...scenario, expectations: [] }, {}, { stopTick: tick + 1 });
+  simulate({ ...scenario, expectations: [] }, { onEnd }, { stopTick: tick + 1 });
+  return state;
+}
+
+function readHostState(world: World<ServingNode>, tick: Tick, node: number): HostState | undefined {
   const host = world.hosts.find(({ nodeId, number }) => nodeId === node || number === node);
   if (host === undefined) return undefined;
   const { number, nodeId, state, clock, timers, node: hostedNode } = host;

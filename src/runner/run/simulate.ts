@@ -1,5 +1,4 @@
 import type { ServingNode } from '../../sim/clients/serving-node.ts';
-import type { Played } from '../../sim/nemesis/interpreter.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { Digest } from '../../sim/trace/digest.ts';
 import type { RareEvent, TraceEvent } from '../../sim/trace/event.ts';
@@ -12,7 +11,7 @@ import { MessageCount } from '../../store/course/logs/message-count.ts';
 import { formatStatsLine } from '../../store/course/logs/stats-log.ts';
 import type { RunFacts } from '../../store/facts/run-facts.ts';
 import { findObserver } from '../../store/facts/store-observer.ts';
-import { playSimulation } from './simulation.ts';
+import { type EndListeners, playSimulation } from './simulation.ts';
 import { createRecorder } from './trace.ts';
 
 export type { RunFacts };
@@ -21,7 +20,7 @@ export type { RunFacts };
 export type WriteChunk = (chunk: string) => void;
 
 /** Callbacks that receive a run's logs and events as they are produced. */
-export interface RunListeners {
+export interface RunListeners extends EndListeners {
   /** These three receive `dbg.log`, `stats.log` and `msgcount.log`, the logs of the course assignment. */
   readonly dbgLog?: WriteChunk;
   readonly statsLog?: WriteChunk;
@@ -32,8 +31,6 @@ export interface RunListeners {
   readonly onEvent?: (event: TraceEvent, digest: Digest) => void;
   /** Is told what services do with their sockets. */
   readonly sockets?: SocketObserver | undefined;
-  /** Called at the end of a run with scripts, even if an error has ended it. */
-  readonly onPlayed?: ((played: Played) => void) | undefined;
 }
 
 /** Counts of the messages sent between nodes during a run. */
@@ -78,7 +75,7 @@ export function simulate(
   });
   let world: World<ServingNode>;
   try {
-    world = playSimulation(scenario, recorder, options, listeners.onPlayed);
+    world = playSimulation(scenario, recorder, options, listeners);
   } finally {
     dbgLog?.end();
     stats?.flush();

@@ -110,18 +110,27 @@ function createHosting(
     : new ProtocolHosting(program as ProtocolProgram, onError, world as World<ProtocolNode>, queue);
 }
 
+export interface EndListeners {
+  /** Called at the end of a run with scripts, even if an error has ended it. */
+  readonly onPlayed?: ((played: Played) => void) | undefined;
+  /** Called after the last tick, while the nodes can still be asked. */
+  readonly onEnd?: (world: World<ServingNode>) => void;
+}
+
 /** Runs a scenario to its end and returns the final world. All events are passed to `recorder`. */
 export function playSimulation(
   scenario: Scenario,
   recorder: Recorder,
   options: SimulationOptions = {},
-  onPlayed?: (played: Played) => void,
+  { onPlayed, onEnd }: EndListeners = {},
 ): World<ServingNode> {
   const protocolCode = scenario.protocol?.program;
   if (scenario.protocol?.speaks === 'maelstrom' || protocolCode === undefined) {
     const simulation = openSimulation(scenario, recorder, options);
     try {
-      return simulation.run();
+      const world = simulation.run();
+      onEnd?.(world);
+      return world;
     } finally {
       stopMaelstromPrograms(simulation);
     }
@@ -141,6 +150,7 @@ export function playSimulation(
     endSimulation(simulation);
     const { hosting, hosts } = simulation.world;
     if (hosting instanceof OwnNodeHosting && options.stopTick === undefined) hosting.end(hosts.length);
+    onEnd?.(simulation.world);
     return simulation.world;
   } finally {
     for (const simulation of simulations) closeSimulation(simulation);
@@ -162,8 +172,9 @@ export function endSimulation(simulation: Simulation<ServingNode>): void {
     if (node instanceof ProtocolNode || node instanceof KernelNode) node.checkEventually();
 }
 
-/** Releases the resources of all services. Call it last, however the run ended. */
+/** Releases the resources of all services and own nodes. Call it last, however the run ended. */
 export function closeSimulation({ world }: Simulation<ServingNode>): void {
+  if (world.hosting instanceof ProtocolHosting) world.hosting.close();
   for (const { node } of world.hosts) if (node instanceof KernelNode) node.discard({ isRunOver: true });
 }
 

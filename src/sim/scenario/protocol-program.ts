@@ -49,10 +49,22 @@ export interface LoadedCode {
 export interface ProtocolProgram extends LoadedCode {
   /** Starts one node and returns its handlers. */
   readonly start: (node: NodeContext, settings?: NodeSettings) => Handlers;
+  /** Set if the nodes are processes. Each run then starts its nodes through what this returns. */
+  readonly openRun?: () => ProgramRun;
   /** Runs one step of a node, then drains its pending promise callbacks. Absent if the program uses no promises. */
   readonly runStep?: (node: NodeRuntime, step: () => void) => void;
   /** `JSON.parse` that creates its objects in the program's own JavaScript context. */
   readonly parseJson?: (text: string) => unknown;
+}
+
+/** The processes of the nodes in one run. */
+export interface ProgramRun extends Pick<ProtocolProgram, 'start'> {
+  readonly close: () => void;
+}
+
+/** Whether each node is a process that speaks the line protocol. */
+export function hasNodeProcesses(protocol: CustomProtocol | undefined): boolean {
+  return protocol?.program !== undefined && 'openRun' in protocol.program;
 }
 
 /** The currently running node, which backs the simulated clock, randomness and timers that user code sees. */

@@ -1,7 +1,7 @@
 import type { Tick } from '../../base/lib/numbers.ts';
 import { Dice } from '../../base/lib/random.ts';
 import type { RequestQueue } from '../../sim/clients/request-queue.ts';
-import type { CustomProtocol, ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
+import type { CustomProtocol, ProgramRun, ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
 import type { Recovery } from '../../sim/world/disk/disk-content.ts';
 import type { Host } from '../../sim/world/host.ts';
 import type { Hosting } from '../../sim/world/hosting.ts';
@@ -19,7 +19,7 @@ export class ProtocolHosting implements Hosting<ProtocolNode>, WatchedHosting {
   readonly requests: RequestQueue;
   /** Updated by the nodes, and read by the watchdog in `time-limit.ts`. */
   readonly progress: Progress = { steps: 0, host: 0, now: 0 };
-  readonly #program: ProtocolProgram;
+  readonly #program: ProtocolProgram & Partial<ProgramRun>;
   readonly #onError: CustomProtocol['onError'];
   readonly #world: World<ProtocolNode>;
 
@@ -29,10 +29,15 @@ export class ProtocolHosting implements Hosting<ProtocolNode>, WatchedHosting {
     world: World<ProtocolNode>,
     requests: RequestQueue,
   ) {
-    this.#program = program;
+    this.#program = program.openRun ? { ...program, ...program.openRun() } : program;
     this.#onError = onError;
     this.#world = world;
     this.requests = requests;
+  }
+
+  /** Ends the processes of the nodes, if they have any. Nothing may ask a node afterward. */
+  close(): void {
+    this.#program.close?.();
   }
 
   formatHostAndTime(host: number, now: number): string {

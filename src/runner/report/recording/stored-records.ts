@@ -4,7 +4,7 @@ import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { formatVersion } from '../../../sim/trace/format/name.ts';
 import type { StoreView, VisibleRecord } from '../../../sim/world/hosted-node.ts';
 import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
-import { openSimulation } from '../../run/simulation.ts';
+import { closeSimulation, openSimulation } from '../../run/simulation.ts';
 import { createRecorder } from '../../run/trace.ts';
 
 /** The record that a node holds for a key from `tick` on. */
@@ -61,6 +61,20 @@ export function simulateStoredRecords(
   keys: readonly string[],
   { stopTick = Infinity, asksReplicas = true } = {},
 ): StoredRecords {
+  const simulation = openSimulation(scenario, createRecorder(), { stopTick });
+  try {
+    return sampleRecords(simulation, scenario, keys, { asksReplicas });
+  } finally {
+    closeSimulation(simulation);
+  }
+}
+
+function sampleRecords(
+  simulation: ReturnType<typeof openSimulation>,
+  scenario: Scenario,
+  keys: readonly string[],
+  { asksReplicas }: { readonly asksReplicas: boolean },
+): StoredRecords {
   const { endTick, hosts } = scenario;
   const sampleInterval = Math.max(1, Math.ceil(endTick / MAX_SAMPLES));
   const ticks: number[] = [];
@@ -70,7 +84,6 @@ export function simulateStoredRecords(
     lastByNode: new Map<number, Sample>(),
     holdings: [] as Holding[],
   }));
-  const simulation = openSimulation(scenario, createRecorder(), { stopTick });
   const { world } = simulation;
   const memberChanges = new Map<number, { readonly members: string; readonly tick: number }>();
   const firstRequestTick =

@@ -1,8 +1,7 @@
 import { runsStore } from '../../../sim/scenario/own-node.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { countKeysByCopies } from '../../run/simulate.ts';
-
-import { openSimulation } from '../../run/simulation.ts';
+import { closeSimulation, openSimulation } from '../../run/simulation.ts';
 import { createRecorder } from '../../run/trace.ts';
 
 export interface CopySample {
@@ -21,11 +20,15 @@ export function sampleCopies(scenario: Scenario, stopTick = Infinity): readonly 
   const simulation = openSimulation(scenario, createRecorder(), { stopTick });
   const { world } = simulation;
   const samples: CopySample[] = [];
-  while (!simulation.isOver) {
-    const tick = world.now;
-    simulation.playTick();
-    if (tick % intervalTicks === 0 || simulation.isOver)
-      samples.push({ tick, keyCounts: countKeysByCopies(world) });
+  try {
+    while (!simulation.isOver) {
+      const tick = world.now;
+      simulation.playTick();
+      if (tick % intervalTicks === 0 || simulation.isOver)
+        samples.push({ tick, keyCounts: countKeysByCopies(world) });
+    }
+  } finally {
+    closeSimulation(simulation);
   }
   return samples;
 }

@@ -72,7 +72,7 @@ function loadInspector(): typeof Inspector {
 }
 
 /** Estimates the factor by which other threads and processes are slowing this thread down. */
-function estimateSlowdown(): number {
+export function estimateSlowdown(): number {
   const now = performance.now();
   if (now < cachedEstimate.expiresAt) return cachedEstimate.slowdown;
   const factor = Math.max(1, measureThreadSlowdown(), measureProcessSlowdown());

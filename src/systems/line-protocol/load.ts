@@ -1,0 +1,116 @@
+/** Loads an own node that is a Python file or an executable. Each boot of each node is a process. */
+import { execFileSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { readFileSync, statSync } from 'node:fs';
+import { extname, join, resolve } from 'node:path';
+import { InvariantError } from '../../base/lib/assert.ts';
+import { attempt, catchError } from '../../base/lib/attempt.ts';
+import { INSTALL_ROOT } from '../../base/os/home.ts';
+import { quotePath } from '../../base/os/quote.ts';
+import { readStart } from '../../base/os/read-in-chunks.ts';
+import { badInput, badUsage } from '../../base/os/user-error.ts';
+import type { StoreContext } from '../../sim/scenario/protocol.ts';
+import type { NodeSettings, ProgramRun, ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
+import { checkLineEnds, createEnvironment } from '../native/environment.ts';
+import { ProgramError } from '../native/program-error.ts';
+import { isExecutable } from '../native/search-path.ts';
+import { CustomProtocolError } from '../sandbox/custom-protocol-error.ts';
+import { readDeadlineSeconds } from './deadline.ts';
+import { NodeConnection } from './node-connection.ts';
+import { startNode } from './node-handlers.ts';
+import { PipedProcess } from './piped-process.ts';
+
+export const MAX_NODE_PROCESSES = 100;
+const VERSION = 1;
+const VARIABLES = {
+  // This folder has `orrery.py`, for a node that is handed in without it.
+  PYTHONPATH: join(INSTALL_ROOT, 'testcases', 'own-node'),
+  // With these, Python and AddressSanitizer print their stack at the deadline, as Go does anyway.
+  PYTHONFAULTHANDLER: '1',
+  ASAN_OPTIONS: 'handle_abort=1:detect_leaks=0',
+};
+let python: string | undefined;
+
+/** Whether the file of `--protocol` is a program to start, and not JavaScript or TypeScript, which need no extension. */
+export function isNodeProgram(file: string): boolean {
+  if (/\.[cm]?[jt]sx?$/i.test(file) || !attempt(() => statSync(file).isFile())) return false;
+  return extname(file) !== '' || /^#!|\0/.test(attempt(() => readStart(file, 64).toString()) ?? '');
+}
+
+/** Changes with the program, so that a sweep is not resumed after an edit. */
+export function hashNodeProgram(file: string): string {
+  return createHash('sha256')
+    .update(attempt(() => readFileSync(file)) ?? '')
+    .digest('hex');
+}
+
+/** @throws UserError if the program does not start, or does not answer `hello` */
+export function loadNodeProgram(
+  file: string,
+): ProtocolProgram & { readonly getDefaults: () => NodeSettings } {
+  if (process.platform === 'win32')
+    throw badUsage(`${file} needs a POSIX shell to start it; run Orrery in WSL`);
+  const argv = extname(file) === '.py' ? [findPython(file), resolve(file)] : [requireExecutable(file)];
+  const seconds = readDeadlineSeconds();
+  // All nodes get one hash seed, so that they agree on Python's `hash(key)`.
+  const connect = (): NodeConnection =>
+    new NodeConnection(new PipedProcess(argv, createEnvironment(0, VARIABLES)), seconds);
+  const connection = connect();
+  const hello = catchError(CustomProtocolError, () => connection.ask({ event: 'hello', version: VERSION }));
+  connection.close();
+  if (hello instanceof CustomProtocolError) throw badInput(`${file}: ${hello.message}`);
+  if (hello['version'] !== VERSION)
+    throw badInput(
+      `${file} answers hello with the version ${JSON.stringify(hello['version'] ?? null)}; allowed: @{"call":"done","version":${VERSION}}`,
+    );
+  const defaults: NodeSettings = Object(hello['settings']);
+  return { getDefaults: () => defaults, locateError: () => '', ...createRuns(connect, defaults) };
+}
+
+function createRuns(
+  connect: () => NodeConnection,
+  defaults: NodeSettings,
+): Pick<ProtocolProgram, 'start' | 'openRun'> {
+  const openRun = (): ProgramRun => {
+    // Observers still ask a crashed node, so its process lives until its host restarts.
+    const connections = new Map<number, NodeConnection>();
+    return {
+      start: (node, settings) => {
+        connections.get(node.id)?.close();
+        const connection = connect();
+        connections.set(node.id, connection);
+        return startNode(connection, node as StoreContext, { ...defaults, ...settings });
+      },
+      close: () => {
+        for (const connection of connections.values()) connection.close();
+      },
+    };
+  };
+  return {
+    openRun,
+    start: () => {
+      throw new InvariantError('the process of a node belongs to a run');
+    },
+  };
+}
+
+/** Asks for the real interpreter, since a wrapper such as pyenv's would cost more than Python itself in each node. */
+function findPython(file: string): string {
+  const script = 'import sys; sys.version_info >= (3, 9) and print(sys.executable)';
+  python ||= attempt(() =>
+    execFileSync('python3', ['-c', script], { encoding: 'utf8', stdio: 'pipe' }).trim(),
+  );
+  // This is no fault of the node, so `grade --csv` must not give it a row.
+  if (!python) throw badUsage(`${file} needs Python 3.9 or later; install it, so that python3 is in PATH`);
+  return python;
+}
+
+function requireExecutable(file: string): string {
+  if (!isExecutable(file))
+    throw badInput(
+      `${file} is not TypeScript, JavaScript, Python or an executable; compile it and pass the executable, or if it is one, try chmod +x ${quotePath(file)}`,
+    );
+  const error = catchError(ProgramError, () => checkLineEnds(file, file));
+  if (error instanceof Error) throw badInput(error.message);
+  return resolve(file);
+}

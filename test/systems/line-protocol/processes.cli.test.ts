@@ -1,0 +1,96 @@
+import { spawn, spawnSync } from 'node:child_process';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { APPLICATION_FILE } from '../../../src/base/os/home.ts';
+import { loadTestcase } from '../../../src/runner/open/load.ts';
+import { Session } from '../../../src/runner/report/session/session.ts';
+import { simulate } from '../../../src/runner/run/simulate.ts';
+import { closeSimulation, openSimulation } from '../../../src/runner/run/simulation.ts';
+import { createRecorder } from '../../../src/runner/run/trace.ts';
+import { follow } from '../../cli/follow.ts';
+import { needs } from '../../needs.ts';
+import { formatNode, SMALL_SCENARIO, SOLUTION, writeFolder } from './python-node.ts';
+
+const { test } = needs('python3', 'ps');
+/** Appends the IDs of the node's process and of a child to the file `pids`. */
+const RECORD_PIDS = `print(os.getpid(), subprocess.Popen(["sleep", "600"]).pid, file=open(os.path.dirname(__file__) + "/pids", "a"), flush=True)`;
+
+function readPids(folder: string): readonly string[] {
+  const path = join(folder, 'pids');
+  return existsSync(path) ? (readFileSync(path, 'utf8').match(/\d+/g) ?? []) : [];
+}
+
+/** A zombie does not count, since a container may have nothing that reaps it. */
+function isAnyRunning(pids: readonly string[]): boolean {
+  return /^\s*[^Z\s]/m.test(spawnSync('ps', ['-o', 'stat=', '-p', pids.join()], { encoding: 'utf8' }).stdout);
+}
+
+async function becomesTrue(condition: () => boolean): Promise<boolean> {
+  for (let tries = 0; tries < 1200 && !condition(); tries += 1) await sleep(50);
+  return condition();
+}
+
+test('each boot has a process, which ends with its children when the run or a query of the player does', async (t) => {
+  const folder = writeFolder(t, { 'node.py': formatNode(RECORD_PIDS) });
+  const file = join(folder, 'small.yaml');
+  const { protocol } = loadTestcase(file, { protocol: join(folder, 'node.py') }).build(1);
+  const session = new Session();
+  const { run } = session.open(
+    { file, text: SMALL_SCENARIO, protocol: protocol?.file, seed: 1, changes: [] },
+    protocol,
+  );
+  t.is(new Set(readPids(folder)).size, 6);
+  t.is(session.getCopySamples(run).length, 50);
+  t.is(session.getRecordCounts(run).ticks.length, 50);
+  t.is(session.inspectNode(run, 2, 23)?.state, 'crashed');
+  t.true(await becomesTrue(() => !isAnyRunning(readPids(folder))));
+});
+
+test('a node in an endless loop ends when Orrery is killed', async (t) => {
+  const folder = writeFolder(t, {
+    'node.py': formatNode(`${RECORD_PIDS}\n        while True: time.sleep(1)`),
+  });
+  const child = spawn(process.execPath, [APPLICATION_FILE, 'small.yaml', '--protocol', 'node.py'], {
+    cwd: folder,
+    env: { ...process.env, ORRERY_EVENT_SECONDS: '0' },
+    stdio: 'ignore',
+  });
+  t.true(await becomesTrue(() => readPids(folder).length === 2));
+  t.true(isAnyRunning(readPids(folder)));
+  child.kill('SIGKILL');
+  t.true(await becomesTrue(() => !isAnyRunning(readPids(folder))));
+});
+
+test('two runs in one thread do not disturb each other', (t) => {
+  const scenario = loadTestcase(join(writeFolder(t, {}), 'small.yaml'), { protocol: SOLUTION }).build(1);
+  const recorder = createRecorder();
+  const outer = openSimulation(scenario, recorder);
+  t.teardown(() => closeSimulation(outer));
+  while (outer.world.now < 15) outer.playTick();
+  const { digest } = simulate(scenario);
+  outer.run();
+  t.is(`${recorder.digest}`, `${digest}`);
+});
+
+test('prints reach dbg.log in order, and random numbers come from the seed', async (t) => {
+  const statement = `print("a", end=""); node.joined(1); print("b", random.random(), file=sys.stderr)`;
+  const folder = writeFolder(t, { 'node.py': formatNode(statement) });
+  const readLog = async (seed: string): Promise<string> => {
+    await follow(['small.yaml', '--protocol', 'node.py', '--seed', seed], folder);
+    return readFileSync(join(folder, 'dbg.log'), 'utf8');
+  };
+  const log = await readLog('1');
+  t.regex(log, /\] a\n.*joined.*\n.*\] b 0\.\d+\n/);
+  t.is(await readLog('1'), log);
+  t.not(await readLog('2'), log);
+});
+
+test('replay, verify and sweep work with a node in Python', async (t) => {
+  const folder = writeFolder(t, {});
+  const run = (line: string) => follow([...line.split(' '), '--protocol', SOLUTION], folder);
+  t.regex((await run('replay small.yaml --node 2 --from 23 --until 23')).stdout, /k = 'v'/);
+  t.is((await run('verify small.yaml')).status, 0);
+  const { stdout } = await run('sweep small.yaml --seeds 1 --workers 1 --set gossipFanout=0,1');
+  t.regex(stdout, /gossipFanout.*\n +0 .*\n +1 /);
+});
