@@ -1,7 +1,9 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, realpathSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
 import test from 'ava';
 import { deadLinks } from '../docs/dead-links.ts';
+import { needs } from '../needs.ts';
 import { freePorts, Running } from '../store/server/running.ts';
 import { InstalledPackage } from './installed.ts';
 
@@ -83,8 +85,6 @@ const COMMANDS: readonly (readonly [line: string, status: number, says: RegExp])
   ['protocols/a-term-has-one-leader.yaml --report', 0, /report\.html/],
   ['sweep protocols/a-term-has-one-leader.yaml --seeds 1..20', 0, /20 runs/],
   ['grade read.conf --seeds 2', 0, /40\/40 {2}2 of 2 seeds/],
-  ['examples own-node --copy .', 0, /my-node\.py.*orrery\.py/s],
-  ['singlefailure.conf --protocol own-node/my-node.ts', 1, /10\/30 points/],
   ['verify read.conf', 0, /alike|same/],
   ['explain a-later-read-goes-back --futures 0', 0, /returns an\s+older value/],
   ['replay out/read/2 --node n2 --until 3', 0, /n2 starts/],
@@ -111,10 +111,15 @@ for (const [line, status, says] of COMMANDS)
     t.regex(ended.stdout + ended.stderr, says);
   });
 
-needs('python3').serial('the skeleton in Python runs from the package, even without its library beside it', (t) => {
-  rmSync(join(installed.folder, 'own-node/orrery.py'));
-  t.regex(installed.run(['singlefailure.conf', '--protocol', 'own-node/my-node.py']).stdout, /10\/30 points/);
-});
+needs('python3').serial(
+  'both skeletons run from the package, which also has a copy of the Python library',
+  (t) => {
+    installed.run(['examples', 'own-node', '--copy', '.']);
+    rmSync(join(installed.folder, 'own-node/orrery.py'));
+    for (const file of ['own-node/my-node.ts', 'own-node/my-node.py'])
+      t.regex(installed.run(['singlefailure.conf', '--protocol', file]).stdout, /10\/30 points/);
+  },
+);
 
 test.serial('below the project, a missing package is to be installed into the project', (t) => {
   const below = `${installed.folder}/below`;
