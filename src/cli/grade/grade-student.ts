@@ -24,6 +24,7 @@ import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error
 import { loadEsbuild } from '../../systems/sandbox/load/esbuild.ts';
 import { out } from '../output.ts';
 import type { GradeOptions } from './grade.ts';
+import { warnIfUnrepeatable } from './warn-if-unrepeatable.ts';
 
 type StudentOptions = Pick<GradeOptions, 'paths' | 'firstSeed' | 'seedCount'> & { readonly protocol: string };
 
@@ -72,7 +73,10 @@ export function gradeStudent(options: StudentOptions): ExitStatus {
 function scoreNode(columns: readonly Testcase[], options: StudentOptions): readonly Score[] {
   const { protocol } = options;
   const loaded = catchError(UserError, () => columns.map(({ file }) => loadTestcase(file, { protocol })));
-  if (!(loaded instanceof Error)) return loaded.map((testcase) => scoreWorstSeed(testcase, options));
+  if (!(loaded instanceof Error)) {
+    warnIfUnrepeatable(loaded, options.firstSeed);
+    return loaded.map((testcase) => scoreWorstSeed(testcase, options));
+  }
   if (loaded.status !== EXIT.badInput) throw loaded;
   return columns.map(() => ({ verdict: 'broken', points: 0, reason: loaded.message }));
 }

@@ -20,6 +20,7 @@ import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error
 import { err, out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { ProgressLine } from '../progress-line.ts';
+import { warnIfUnrepeatable } from './warn-if-unrepeatable.ts';
 
 export interface GradeOptions {
   /** Testcase files and folders. If empty, the bundled testcases are graded. */
@@ -50,6 +51,7 @@ export async function grade(options: GradeOptions): Promise<ExitStatus> {
     );
   const paint = await choosePaint(options.color);
   const { firstSeed, seedCount } = options;
+  warnIfUnrepeatable(testcases, firstSeed);
   const progress = new ProgressLine(testcases.length * seedCount);
   const results = testcases.map((testcase) => gradeTestcase(testcase, options, progress));
   const grades = results.map(({ grade }) => grade);

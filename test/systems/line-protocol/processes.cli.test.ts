@@ -8,6 +8,7 @@ import { Session } from '../../../src/runner/report/session/session.ts';
 import { simulate } from '../../../src/runner/run/simulate.ts';
 import { closeSimulation, openSimulation } from '../../../src/runner/run/simulation.ts';
 import { createRecorder } from '../../../src/runner/run/trace.ts';
+import { testcases } from '../../cli/application.ts';
 import { follow } from '../../cli/follow.ts';
 import { needs } from '../../needs.ts';
 import { formatNode, SMALL_SCENARIO, SOLUTION, writeFolder } from './python-node.ts';
@@ -93,4 +94,20 @@ test('replay, verify and sweep work with a node in Python', async (t) => {
   t.is((await run('verify small.yaml')).status, 0);
   const { stdout } = await run('sweep small.yaml --seeds 1 --workers 1 --set gossipFanout=0,1');
   t.regex(stdout, /gossipFanout.*\n +0 .*\n +1 /);
+});
+
+test('grade warns if two runs of one seed differ', async (t) => {
+  const folder = writeFolder(t, {
+    'few.conf': readFileSync(join(testcases, 'singlefailure.conf'), 'utf8').replace('10', '2'),
+    'seeded.py': formatNode('node.set_timer(str(random.random()), 9999)'),
+    'clock.py': formatNode('print(time.time_ns())'),
+  });
+  const grade = async (line: string) =>
+    (await follow(`grade few.conf --seeds 1 ${line}`.split(' '), folder)).stderr;
+  t.is(await grade('--protocol seeded.py'), '');
+  for (const flags of ['', ' --csv'])
+    t.regex(
+      await grade(`--protocol clock.py${flags}`),
+      /^warning: two runs of one seed differ.* verify few\.conf/,
+    );
 });
