@@ -31,7 +31,7 @@ async function prove(
   t,
   store,
   faults,
-  { checker = 'acknowledged-writes', hosts = 1, runs = 99, expect = '' } = {},
+  { checker = 'acknowledged-writes', hosts = 1, runs = 99, expect = '', cuts = true } = {},
 ) {
   const rest = `timeFrom: ready\nheal: 1500\nfaults: [${faults}]\nexpect: { ${expect} }`;
   const scenario = formatStoreScenario({ hosts, env: 'SYNC: on', rest }).replace('once: 1', '$&, every: 100');
@@ -44,7 +44,8 @@ async function prove(
       showsSymptom(candidate, findRow(one.run, one.checker), symptom),
     );
   return runInMacrotask(() => {
-    const cut = cutRun(played, findSuspectTick(failure.run, checker, witness), replay, mayRun) ?? failure;
+    const cut =
+      (cuts && cutRun(played, findSuspectTick(failure.run, checker, witness), replay, mayRun)) || failure;
     const proof = tellReruns(beginReruns(cut.run, checker, findRow(cut.run, checker).witness, mayRun));
     return { ...proof, failure: cut, text: proof.lines.join('\n') };
   });
@@ -157,7 +158,9 @@ test('a fault is not called needed because the run before it has too few writes 
     'values.set(key, value);',
     '$& if (values.size === 12) values.delete([...values.keys()][0]);',
   );
-  const { text } = await prove(t, store, [crash(100), '{ at: 300, pause: db1, until: 310 }']);
+  const { text } = await prove(t, store, [crash(100), '{ at: 300, pause: db1, until: 310 }'], {
+    cuts: false,
+  });
   t.notRegex(text, /needs|passes if/);
 });
 
