@@ -5,6 +5,7 @@ export const ADVICE_TEXTS = {
   noTls: 'leave out the option ca, or start the nodes with --tls-cert and --tls-key',
   unknownCa: 'pass the CA that signs their certificates in the option ca',
   wrongName: 'use an address that their certificates name, or reissue the certificates for this one',
+  wrongUsage: 'reissue their certificates with the extended key usage serverAuth',
   expired: 'renew their certificates or the CA, or correct the clock of this machine',
 } as const;
 
@@ -61,7 +62,7 @@ export class OptionsError extends Error {
 }
 
 /** Matches certificate error codes, such as `CERT_HAS_EXPIRED` and `UNABLE_TO_VERIFY_LEAF_SIGNATURE`. */
-const CERTIFICATE_CODE = /CERT|_SIGNATURE$/;
+const CERTIFICATE_CODE = /CERT|_SIGNATURE$|^INVALID_PURPOSE$/;
 /** A plain HTTP server has answered the TLS handshake. The code depends on the version of OpenSSL. */
 const NO_TLS_CODE = /^ERR_SSL_(WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG)$/;
 /** The server has closed the connection, which is how a TLS port reacts to plain HTTP. */
@@ -110,6 +111,7 @@ export function createUnansweredError(
 }
 
 function adviseOnCertificate(code: string): Advice {
+  if (code === 'INVALID_PURPOSE') return 'wrongUsage';
   if (code === 'ERR_TLS_CERT_ALTNAME_INVALID') return 'wrongName';
   return code === 'CERT_HAS_EXPIRED' || code === 'CERT_NOT_YET_VALID' ? 'expired' : 'unknownCa';
 }

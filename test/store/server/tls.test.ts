@@ -165,3 +165,11 @@ test.serial('a connection that never begins its handshake is closed', async (t) 
   t.teardown(() => socket.destroy());
   await t.notThrowsAsync(once(socket, 'close', { signal: AbortSignal.timeout(30_000) }));
 });
+
+test.serial('a client names the usage that the certificate of a node lacks', async (t) => {
+  const files = createTlsFiles(t, { usage: 'clientAuth' });
+  const { address } = await openLoneServer(t, files);
+  await t.throwsAsync(openClient(t, address, files).put('k', 1), {
+    message: /cannot be trusted.*serverAuth/,
+  });
+});
