@@ -119,7 +119,10 @@ function formatProved(
 }
 
 /** A finding that names its longer form is already short. */
-function cutFailedRun({ recording, row, witness }: FailedRun, mayRun: () => boolean): FailedRun | undefined {
+export function cutFailedRun(
+  { recording, row, witness }: FailedRun,
+  mayRun: () => boolean,
+): FailedRun | undefined {
   const { scenario } = recording;
   const suspectTick = findSuspectTick(recording, row.checker, witness);
   if (suspectTick === undefined || scenario.finding?.unshrunk !== undefined) return undefined;

@@ -2,8 +2,9 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import test from 'ava';
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
+import { cutFailedRun } from '../../../src/cli/explain/explain-cluster.ts';
 import { findFailures } from '../../../src/runner/explain/identity/failures.ts';
-import { watchRun } from '../../../src/runner/explain/observe-run.ts';
+import { recordRun } from '../../../src/runner/explain/recording.ts';
 import { loadTestcase } from '../../../src/runner/open/load.ts';
 import { findLastNeededFault } from '../../../src/runner/shrink/crash-points.ts';
 import { beginReruns, tellReruns } from '../../../src/runner/shrink/reruns/tell-reruns.ts';
@@ -43,11 +44,16 @@ async function fail(file: string, checker = 'acknowledged-writes') {
   await runInMacrotask(() => testcase.measureHere?.());
   const scenario = testcase.build(1);
   const [failure] = await runInMacrotask(() => findFailures(scenario, checker));
-  const { witness } = failure.row;
   const blame = () =>
-    runInMacrotask(() =>
-      tellReruns(beginReruns(watchRun(scenario), checker, witness, () => true)).lines.join('\n'),
-    );
+    runInMacrotask(() => {
+      const run = recordRun(scenario);
+      const row = run.judged.rows.find((one) => one.checker === checker);
+      const whole = { recording: run, row, witness: row.witness };
+      const { recording, witness } = cutFailedRun(whole, () => true);
+      return tellReruns(
+        beginReruns({ ...recording, outcome: recording }, checker, witness, () => true),
+      ).lines.join('\n');
+    });
   return { scenario, failure, blame };
 }
 
