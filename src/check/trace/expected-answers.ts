@@ -20,13 +20,18 @@ export function checkExpectedAnswers(
       continue;
     }
     const actual = reply?.outcome.kind ?? 'no answer';
-    const isRight = reply !== undefined && actual === (answer ?? actual);
+    // A node that gives up has not refused the operation.
+    const hasGivenUp =
+      answer === 'failed' && reply?.outcome.kind === 'failed' && reply.outcome.reason === 'unavailable';
+    const isRight = reply !== undefined && actual === (answer ?? actual) && !hasGivenUp;
     if (isRight && reply.tick - request.tick <= within) continue;
-    const wanted = `${answer ?? 'an answer'}${within === Infinity ? '' : ` within ${formatCount(within, 'tick')}`}`;
+    const wanted = `${hasGivenUp ? 'a refusal' : (answer ?? 'an answer')}${within === Infinity ? '' : ` within ${formatCount(within, 'tick')}`}`;
     const reason = reply && reply.outcome.kind !== 'ok' ? ` (${reply.outcome.reason})` : '';
     const delay = reply ? ` after ${formatCount(reply.tick - request.tick, 'tick')}` : '';
     const why = `the ${request.operation.kind} of ${request.operation.key} at tick ${request.tick} should get ${wanted}, and got ${actual}${reason}${delay}`;
-    const wrongKind = isRight ? 'a late answer' : `${actual}${reply ? ` instead of ${answer}` : ''}`;
+    const wrongKind = isRight
+      ? 'a late answer'
+      : `${hasGivenUp ? 'unavailable' : actual}${reply ? ` instead of ${answer}` : ''}`;
     // If shrinking has removed a write on which the answer depends, the failure is of another kind.
     const kind =
       answer && contradictsWrites(trace, request, answer) ? 'not prepared by earlier writes' : wrongKind;

@@ -1,8 +1,8 @@
 /** Loads an own node that is a Python file or an executable. Each boot of each node is a process. */
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { readFileSync, statSync } from 'node:fs';
-import { extname, join, resolve } from 'node:path';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { dirname, extname, join, resolve } from 'node:path';
 import { InvariantError } from '../../base/lib/assert.ts';
 import { attempt, catchError } from '../../base/lib/attempt.ts';
 import { INSTALL_ROOT } from '../../base/os/home.ts';
@@ -34,14 +34,18 @@ let python: string | undefined;
 /** Whether the file of `--protocol` is a program to start, and not JavaScript or TypeScript, which need no extension. */
 export function isNodeProgram(file: string): boolean {
   if (/\.[cm]?[jt]sx?$/i.test(file) || !attempt(() => statSync(file).isFile())) return false;
-  return extname(file) !== '' || /^#!|\0/.test(attempt(() => readStart(file, 64).toString()) ?? '');
+  const start = attempt(() => readStart(file, 256).toString()) ?? '';
+  return extname(file) !== '' || /^#!(?!.*[/ ](?:node|nodejs|tsx|ts-node)(?:\s|$))|\0/.test(start);
 }
 
-/** Changes with the program, so that a sweep is not resumed after an edit. */
+/** Changes with the program and the Python files beside it, so that a sweep is not resumed after an edit. */
 export function hashNodeProgram(file: string): string {
-  return createHash('sha256')
-    .update(attempt(() => readFileSync(file)) ?? '')
-    .digest('hex');
+  const folder = dirname(file);
+  const names = extname(file) === '.py' ? (attempt(() => readdirSync(folder)) ?? []) : [];
+  const modules = names.filter((name) => name.endsWith('.py')).map((name) => join(folder, name));
+  const hash = createHash('sha256');
+  for (const path of [file, ...modules.sort()]) hash.update(attempt(() => readFileSync(path)) ?? '');
+  return hash.digest('hex');
 }
 
 /** @throws UserError if the program does not start, or does not answer `hello` */

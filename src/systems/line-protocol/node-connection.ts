@@ -6,6 +6,7 @@ import { joinWithOr } from '../../base/lib/words.ts';
 import type { StoreContext } from '../../sim/scenario/protocol.ts';
 import { formatSignal } from '../native/describe-end.ts';
 import { CustomProtocolError } from '../sandbox/custom-protocol-error.ts';
+import { estimateSlowdown } from '../sandbox/load/watchdog.ts';
 import { DEADLINE_VARIABLE, waitWithDeadline } from './deadline.ts';
 import { MAX_LINE_MIB, MAX_OUTPUT_MIB, type OutputEnd, type PipedProcess } from './piped-process.ts';
 
@@ -23,6 +24,8 @@ const CALLS = new Map<unknown, Readonly<Record<string, 'number' | 'string' | 'an
   ['reply', { request: 'number', answer: 'any' }],
   ['done', {}],
 ]);
+/** A process may have so many slow events for each second of its deadline. */
+const [SLOW_EVENT_MS, SLOW_EVENTS_PER_SECOND] = [500, 2];
 const MAX_LOGGED_LINES = 1_000;
 const MAX_QUOTED_LINES = 12;
 const MAX_QUOTED_LENGTH = 200;
@@ -34,6 +37,7 @@ export class NodeConnection {
   readonly #deadlineSeconds: number;
   /** Set once the process is gone. The player survives an error in `replicas`, and then asks again. */
   #fatalError: CustomProtocolError | undefined;
+  #slowEventCount = 0;
 
   constructor(process: PipedProcess, deadlineSeconds: number) {
     this.#process = process;
@@ -47,6 +51,7 @@ export class NodeConnection {
   ask(event: NodeEvent, node?: StoreContext): Fields {
     if (this.#fatalError !== undefined) throw this.#fatalError;
     const printed: string[] = [];
+    const startMs = performance.now();
     const { result, isLate } = waitWithDeadline(this.#process.pid, this.#deadlineSeconds, () => {
       this.#process.writeLine(JSON.stringify(event));
       return catchError(CustomProtocolError, () => this.#readUntilDone(event.event, printed, node));
@@ -56,6 +61,7 @@ export class NodeConnection {
       this.#fatalError = isLate ? this.#describeDelay(event.event, printed) : (result as CustomProtocolError);
       throw this.#fatalError;
     }
+    if (performance.now() - startMs >= SLOW_EVENT_MS) this.#countSlowEvent(printed);
     if (!result['error']) return result;
     throw createError(`${result['error']}`, `fix this error in the event ${event.event}`, printed);
   }
@@ -71,15 +77,32 @@ export class NodeConnection {
       if (line.startsWith('@{')) {
         const done = makeCall(line, node);
         if (done !== undefined) return done;
-      } else if (line.trim() !== '' && printed.push(line) <= MAX_LOGGED_LINES + 1)
+      } else if (line.includes('@{"call"'))
+        throw new CustomProtocolError(
+          `it wrote ${shorten(line)}; end each print with a line break, so that a call begins its line`,
+        );
+      else if (line.trim() !== '' && printed.push(line) <= MAX_LOGGED_LINES + 1)
         node?.note(printed.length > MAX_LOGGED_LINES ? '(further prints are left out)' : line.trimEnd());
     }
+  }
+
+  /** A node that sleeps in each tick meets every deadline, and its run would take hours. */
+  #countSlowEvent(printed: readonly string[]): void {
+    this.#slowEventCount += 1;
+    const limit = SLOW_EVENTS_PER_SECOND * this.#deadlineSeconds * estimateSlowdown();
+    if (limit === 0 || this.#slowEventCount <= limit) return;
+    throw createError(
+      `many of its events have taken more than ${SLOW_EVENT_MS} ms`,
+      `do not sleep, since time is simulated, but set a timer. On a slow machine or in a debugger, ${DEADLINE_VARIABLE}=0 lifts this limit`,
+      printed,
+      'endless-loop',
+    );
   }
 
   #describeDelay(event: string, printed: readonly string[]): CustomProtocolError {
     return createError(
       `it has not finished the event ${event} in time`,
-      `look for an endless loop, or for a line @{"call":"done"} that is not written or not flushed. On a slow machine or in a debugger, ${DEADLINE_VARIABLE}=0 lifts the limit of ${this.#deadlineSeconds} s`,
+      `look for an endless loop, or for a line @{"call":"done"} that is not written, lacks its @, or is not flushed. On a slow machine, raise ${DEADLINE_VARIABLE} from ${this.#deadlineSeconds}; in a debugger, ${DEADLINE_VARIABLE}=0 lifts the limit`,
       printed,
       'endless-loop',
     );
@@ -104,7 +127,7 @@ function makeCall(line: string, node: StoreContext | undefined): Fields | undefi
     type === 'any' || typeof fields[name] === type
       ? fields[name]
       : refuse(
-          `"${name}" must be a ${type}${typeof fields[name] === 'string' ? ', and this is a text' : ''}`,
+          `"${name}" must be a ${type === 'string' ? 'text' : type}${typeof fields[name] === 'string' ? ', and this is a text' : ''}`,
         ),
   );
   Reflect.apply(node[call as 'send'], node, values);
@@ -130,10 +153,15 @@ function describeEnd(end: OutputEnd, event: string, printed: readonly string[]):
     );
   }
   const { status } = end;
-  const how = status > 128 ? formatSignal(status - 128) : `exit status ${status}`;
+  const how = isSignal(status) ? formatSignal(status - 128) : `exit status ${status}`;
   const cause = findLastError(printed.slice(-MAX_LOGGED_LINES));
   const problem = `it ended in the event ${event} with ${how}${cause === undefined ? '' : `: ${shorten(cause)}`}`;
   return createError(problem, adviseOnExit(status), printed);
+}
+
+/** A shell adds 128 to the number of a signal, and there are at most 64. */
+function isSignal(status: number): boolean {
+  return status > 128 && status <= 192;
 }
 
 function adviseOnExit(status: number): string {
@@ -141,8 +169,8 @@ function adviseOnExit(status: number): string {
   // These are the statuses of a shell that cannot start a command.
   if (status === 126 || status === 127)
     return 'install the interpreter or library that it needs, or compile it for this machine';
-  return status > 128
-    ? 'look for a bad pointer, a failed assertion or a lack of memory'
+  return isSignal(status)
+    ? 'look for a bad pointer, an uncaught exception, a failed assertion or a lack of memory'
     : 'fix what makes it end';
 }
 

@@ -210,6 +210,8 @@ test('a stated answer and its deadline are checked without an expectation of the
   t.is(kindOf({ answer: 'ok', within: 12 }, 'ok a', 13), 'a late answer');
   t.is(kindOf({ answer: 'ok' }, 'failed exists', 1), 'failed instead of ok');
   t.is(kindOf({ within: 12 }, 'failed exists', 1), 'holds');
+  t.is(kindOf({ answer: 'failed' }, 'failed not-found', 1, 'update a'), 'holds');
+  t.is(kindOf({ answer: 'failed' }, 'failed unavailable', 1, 'update a'), 'unavailable instead of failed');
   t.is(kindOf({ within: 12 }, undefined, 13), 'no answer');
   t.is(kindOf({ within: 12 }, undefined, 11), 'undecided');
   t.is(kindOf({ answer: 'ok' }, 'failed not-found', 1, 'update a'), 'not prepared by earlier writes');

@@ -12,6 +12,12 @@ for (const [mistake, statement, message] of [
   ['a syntax error', 'x = = 1', /^node\.py: .*SyntaxError.*node\.py", line 8/s],
   ['a signal', 'os.kill(os.getpid(), 11)', /tick 3: .*with signal 11, SIGSEGV; look for/],
   ['an early exit', 'sys.exit()', /exit status 0; a node must answer events until its input ends/],
+  ['an exit status that is no signal', 'os._exit(255)', /with exit status 255; fix/],
+  [
+    'a print without its line break',
+    'os.write(1, b"debug "); node.joined(1)',
+    /it wrote debug @\{"call".*end each print with a line break/,
+  ],
   ['a long line', 'print("x" * 5_000_000)', /a line of more than 4 MiB/],
   ['endless prints', 'while True: print("x" * 9999)', /more than 16 MiB/],
   ['a flood', 'node.send(3 - node.id, 0)', /flood.*each message causes several more/],
@@ -34,6 +40,15 @@ needs('python3').test('an endless loop is located, and its prints are kept', asy
   const { stderr } = await follow(['small.yaml', '--protocol', 'node.py'], folder, environment);
   t.regex(stderr, /tick 3: .*endless loop.*not flushed.*ORRERY_EVENT_SECONDS=0.*node\.py", line 9/s);
   t.regex(readFileSync(join(folder, 'dbg.log'), 'utf8'), /\[3\] looping\n/);
+});
+
+needs('python3').test('a node that sleeps in each tick is told to set a timer', async (t) => {
+  const folder = writeFolder(t, {
+    'node.py': formatNode('node.id == 1 and time.sleep(0.5); node.set_timer("t", 1)'),
+  });
+  const environment = { ORRERY_EVENT_SECONDS: '2' };
+  const { stderr } = await follow(['small.yaml', '--protocol', 'node.py'], folder, environment);
+  t.regex(stderr, /more than 500 ms; do not sleep.*ORRERY_EVENT_SECONDS=0/);
 });
 
 const HELLO = `echo '@{"call":"done","version":1}'`;
@@ -61,6 +76,8 @@ test('the deadline can be lifted, and the number of processes is limited', async
 });
 
 test('an executable JavaScript file is still bundled', async (t) => {
-  const folder = writeFolder(t, { 'node.js': '#!/usr/bin/env node\nexport default () => null.x;' });
-  t.regex((await follow(['small.yaml', '--protocol', 'node.js'], folder)).stderr, /tick 0.*node\.js:2/);
+  for (const name of ['node.js', 'mine']) {
+    const folder = writeFolder(t, { [name]: '#!/usr/bin/env node\nexport default () => null.x;' });
+    t.regex((await follow(['small.yaml', '--protocol', name], folder)).stderr, /tick 0.*(node\.js|mine):2/);
+  }
 });

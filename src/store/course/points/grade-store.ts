@@ -170,7 +170,10 @@ function findNewReplica(
 ): ResultRecord | undefined {
   const holders = findSuccessfulNodes(findCreation(request.key, log)?.serverResults ?? []);
   const [first] = serverResults;
-  return first && serverResults.find(({ node, tick }) => !holders.has(node) && tick > first.tick);
+  return (
+    first &&
+    serverResults.find(({ node, tick }) => !holders.has(node) && node !== first.node && tick > first.tick)
+  );
 }
 
 function findCreation(key: string, { cluster, operations }: StoreLog): LoggedOperation | undefined {

@@ -93,7 +93,7 @@ function defineFields(kit: FieldKit) {
       ),
       answer: optional(
         oneOf(['ok', 'failed']),
-        'answer that the client must get, for the checker expected-answers',
+        'answer that the client must get, for the checker expected-answers; unavailable does not count as failed',
       ),
       within: optional(duration, 'deadline for the answer, counted from the request'),
       workload: optional(
