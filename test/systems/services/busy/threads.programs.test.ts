@@ -52,7 +52,9 @@ for (const [source, command, tools, build] of [
     );
     const line = 1 + EARLY_REPLIES[source].split('\n').findIndex((text) => text.includes('"gap'));
     t.regex(stdout, /thread \d+ of db1 stalls for 16 ms/);
-    t.regex(stdout, new RegExp(`at the stall\n(?: {4}.*\n)* {6}.*${source}:${line}\\b`));
+    // A thread may stall on the very line that has sent the acknowledgement.
+    const stack = `\n(?: {4}.*\n)* {6}.*${source}:${line}\\b`;
+    t.regex(stdout, new RegExp(`at the stall${stack}|${stack}\n\n.*at the stall\n +the same as above`));
   });
 
 function useTestcase(t, file: string, use) {
