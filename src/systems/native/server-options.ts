@@ -10,9 +10,6 @@ import type { ServerOptions } from './server-program.ts';
 export function prepareServer(kernel: Kernel, hostKey: object): ServerOptions {
   const { disk, plan } = kernel;
   const { env, port, hostname = kernel.hostName } = plan;
-  // Python buffers what it prints into a pipe, and a kill loses those lines. An empty value leaves the variable unset.
-  const { PYTHONUNBUFFERED = 'command' in plan ? '1' : '', ...buffered } = env ?? {};
-  const variables = PYTHONUNBUFFERED === '' ? buffered : { ...env, PYTHONUNBUFFERED };
   const keepsFiles = !disk.isBlank;
   if (!keepsFiles) disk.save('has files');
   return {
@@ -23,7 +20,7 @@ export function prepareServer(kernel: Kernel, hostKey: object): ServerOptions {
     hostName: hostname,
     hostsFile: kernel.names.formatHostsFile(kernel.host),
     runFiles: { ...(kernel.hasBaseline && CLUSTER_HOOKS), ...('runFiles' in plan && plan.runFiles) },
-    environment: { HOSTNAME: hostname, ...variables, ...(port === undefined ? {} : { PORT: `${port}` }) },
+    environment: { HOSTNAME: hostname, ...env, ...(port === undefined ? {} : { PORT: `${port}` }) },
     seed: drawSeed(kernel),
     hasSharedSetUp: kernel.hasSharedSetUp,
     onDivergence: (reason) => kernel.refuseCall(reason),

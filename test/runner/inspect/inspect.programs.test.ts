@@ -242,17 +242,19 @@ while True:
 needs(TRACER, 'python3').test(
   "explain names a replaced file, and quotes Python's prints or says that there are none",
   (t) => {
-    const explain = (env) => {
+    const explain = (env, rest = '') => {
       const text = `services: { db: { command: /usr/bin/python3 store.py, port: 80, env: { ${env} } } }
 workload: { tcp: { put: '{key} {value}', read: '{key}' }, clients: 1, once: 1, connections: new }
 recovery: 1000
 timeFrom: ready
 heal: 400
-faults: [{ at: 150, crash: all, unsynced: lost, until: 200 }]`;
+faults: [{ at: 150, crash: all, unsynced: lost, until: 200 }]
+${rest}`;
       const folder = dirname(writeProject(t, text, { 'store.py': REPLACING_STORE }));
       return runApplication(['explain', 'orrery.yaml', '--time', '0'], folder).stdout;
     };
     t.regex(explain(''), /5 bytes of the replaced\s+current.*\| the pointer is ''/s);
     t.regex(explain("PYTHONUNBUFFERED: ''"), /db1 printed nothing; .* buffer/);
+    t.regex(explain('', 'savedBy: 0.10.0'), /db1 printed nothing/);
   },
 );

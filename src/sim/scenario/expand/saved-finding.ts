@@ -1,6 +1,7 @@
 /** A saved scenario keeps the defaults of the release that wrote it, so that it goes on showing its failure. */
 import type { ScenarioFile } from '../file/scenario-fields.ts';
 import type { HostPlan } from '../scenario.ts';
+import { planServices } from './services.ts';
 
 /** What a saved scenario has in `savedBy`. A test keeps it equal to the version of the package. */
 export const RELEASE = '0.11.0';
@@ -38,7 +39,13 @@ export function hasOldDefault(file: ScenarioFile, name: keyof typeof CHANGED_DEF
   return file.savedBy === undefined ? looksOlder?.(file) === true : toNumber(file.savedBy) < toNumber(since);
 }
 
-export function withBufferedOutput(host: HostPlan): HostPlan {
+/** Like `planServices`, but an earlier finding states its old default, which it then keeps when it is saved again. */
+export function planSavedServices(file: ScenarioFile): readonly HostPlan[] {
+  const hosts = planServices(file);
+  return hasOldDefault(file, 'unbuffered') ? hosts.map(withBufferedOutput) : hosts;
+}
+
+function withBufferedOutput(host: HostPlan): HostPlan {
   const { process } = host;
   if (process?.command === undefined || process.env?.['PYTHONUNBUFFERED'] !== undefined) return host;
   return { ...host, process: { ...process, env: { ...process.env, PYTHONUNBUFFERED: '' } } };

@@ -154,3 +154,15 @@ function readEnvBytes(path: string): Buffer {
     throw badInput(`envFile: cannot read ${path} (${code}); give a file, relative to the scenario`);
   }
 }
+
+/**
+ * Like `withEnvFiles`, but a command also gets `PYTHONUNBUFFERED`, since Python buffers what it prints into a pipe, and a
+ * kill loses those lines. An empty value in `env` stands for none.
+ */
+export function withVariables(plan: ProcessPlan, folder: string): ProcessPlan {
+  if (plan.command === undefined) return withEnvFiles(plan, folder);
+  const { PYTHONUNBUFFERED, ...env } = plan.env ?? {};
+  if (PYTHONUNBUFFERED === '') return withEnvFiles({ ...plan, env }, folder);
+  const filled = withEnvFiles(plan, folder);
+  return { ...filled, env: { PYTHONUNBUFFERED: '1', ...filled.env } };
+}

@@ -31,7 +31,7 @@ import { offerTls } from '../../servers/tls/offer.ts';
 import { createHttpTransport } from '../../transports/http.ts';
 import type { ServicesCode } from '../services-code.ts';
 import { CommandRunners } from './command-runners.ts';
-import { listFileVariables, withEnvFiles, withReferences } from './env-files.ts';
+import { listFileVariables, withReferences, withVariables } from './env-files.ts';
 import { listCredentials, listSecrets, listSentPasswords } from './list-secrets.ts';
 import { withMounts } from './mounts.ts';
 import { createProgressNotes } from './progress-notes.ts';
@@ -58,7 +58,7 @@ export function bundleServices(scenarioFile: string, declaredPlans: readonly Pro
   const plans = declaredPlans.map((plan) =>
     plan.use === 'workload'
       ? withReferences(plan, declaredPlans, folder)
-      : withMounts(withEnvFiles(plan, folder), folder),
+      : withMounts(withVariables(plan, folder), folder),
   );
   const secrets = plans.flatMap((plan) => [
     ...listSecrets(plan, listFileVariables(plan, folder)),
