@@ -3,15 +3,15 @@ import type { TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
 import { readFaultChange } from '../../../sim/trace/fault-periods.ts';
+import type { Coverage } from '../../run/recovery/coverage.ts';
 import { listAccesses } from '../../run/recovery/judge-recovery.ts';
-import type { RunGrade } from './graded-run.ts';
 
 /** Says which fault of a saved run has had no effect. An edit can remove a crash point, or delay the first write. */
 export function findMissedFault(
   scenario: Scenario,
   events: readonly RareEvent[],
   trace: TraceIndex,
-  { tested, refusedWrites }: RunGrade,
+  { tested, refusedWrites }: { readonly tested?: Coverage | undefined; readonly refusedWrites: number },
 ): string | undefined {
   const { acts } = scenario;
   const reached = events.flatMap((event) => (event.kind === 'crash-point-reached' ? event.actTick : []));
