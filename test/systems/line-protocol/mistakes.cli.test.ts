@@ -15,7 +15,7 @@ for (const [mistake, statement, message] of [
   ['an exit status that is no signal', 'os._exit(255)', /with exit status 255; fix/],
   [
     'a print without its line break',
-    'os.write(1, b"debug "); node.joined(1)',
+    `print('debug @{"call":"done"}')`,
     /it wrote debug @\{"call".*end each print with a line break/,
   ],
   ['a long line', 'print("x" * 5_000_000)', /a line of more than 4 MiB/],
