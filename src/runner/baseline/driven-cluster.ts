@@ -13,6 +13,7 @@ import { runsApplication } from '../../sim/scenario/services.ts';
 import type { WorkloadPlan } from '../../sim/scenario/workload.ts';
 import { getRequestInterval, MAX_OPERATIONS } from '../../sim/scenario/workload.ts';
 import type { Recorder } from '../../sim/trace/recorder.ts';
+import type { SocketObserver } from '../../sim/trace/socket-event.ts';
 import type { Simulation } from '../../sim/world/simulation.ts';
 import { playUntilOverOrHung } from '../../systems/protocol/time-limit.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
@@ -35,7 +36,7 @@ export class DrivenCluster {
   /** The host that has last said that it leads. */
   leader: number | undefined;
 
-  constructor(planned: Scenario, watch?: ClusterWatch) {
+  constructor(planned: Scenario, watch?: SocketObserver & Partial<Pick<ClusterWatch, 'addEvent'>>) {
     const { preload: _, watch: _watch, ...load } = must(planned.workload, 'a workload');
     const isSparse = getRequestInterval(load) > MAX_INTERVAL_TICKS;
     this.plan = {
@@ -59,7 +60,9 @@ export class DrivenCluster {
       endTick: MAX_RUN_TICKS,
     };
     this.targets = listTargetHosts(planned);
-    this.recorder = createRecorder(watch && { sockets: watch, onEvent: watch.addEvent });
+    this.recorder = createRecorder(
+      watch && { sockets: watch, ...(watch.addEvent && { onEvent: watch.addEvent }) },
+    );
     this.recorder.listen((event) => {
       if (event.kind === 'leader-changed') this.leader = event.node;
     });

@@ -4,7 +4,7 @@ import type { CrashPoint, Scripts } from '../scenario/rounds/scripts.ts';
 import type { PointCall, PowerLoss } from '../trace/crash-form.ts';
 import type { Context } from './context.ts';
 import type { Nemesis } from './nemesis.ts';
-import { isTearable, isWrite } from './tried-points.ts';
+import { createCrashPoint, isTearable, isWrite } from './tried-points.ts';
 
 /** For a program whose names of files defeat the masking. */
 const MAX_LISTED_POINTS = 1000;
@@ -71,6 +71,10 @@ export class CrashPointWatch {
     );
   }
 
+  listRarePoints(): readonly CrashPoint[] {
+    return [...this.points.values()].filter(({ waitTicks }) => waitTicks !== undefined);
+  }
+
   listPassedSince(tick: number): readonly CrashPoint[] {
     return [...this.#lastTicks].flatMap(([point, lastTick]) => (lastTick >= tick ? point : []));
   }
@@ -84,15 +88,11 @@ export class CrashPointWatch {
     if (!this.#cutsPower && isTearable(passed)) return;
     const isStopping = this.stopping.includes(host);
     const point = this.points.get(name) ?? {
-      ...passed,
-      passes: 0,
+      ...createCrashPoint(passed),
       isOfRecovery: !isStopping,
       isOfShutdown: isStopping,
-      crashCount: 0,
       // What one crash has left in a file may outlast the next.
       trigger: this.hits.findLast((hit) => this.points.get(hit.name)?.file === file) ?? this.hits.at(-1),
-      tried: [],
-      hasStoppedAll: false,
     };
     const passes = this.passes.get(name) ?? {
       firstTick: this.#context.tick,

@@ -2,7 +2,7 @@
 
 import { must } from '../../base/lib/assert.ts';
 import type { Act } from '../scenario/act.ts';
-import type { CrashPoint, Scripts } from '../scenario/rounds/scripts.ts';
+import type { CrashPoint, RareWork, Scripts } from '../scenario/rounds/scripts.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import type { Recorder } from '../trace/recorder.ts';
 import type { LeaderFinder, SecretMasks } from '../world/simulation-options.ts';
@@ -34,6 +34,8 @@ export interface Hits {
   readonly crashPoints?: readonly CrashPoint[];
   readonly mappedFiles?: readonly string[];
   readonly hasShutDown?: boolean;
+  /** Only for a run around an action or a timer. One without a `kind` has only listed the points. */
+  readonly rare?: { readonly kind?: RareWork['kind']; readonly points: readonly CrashPoint[] } | undefined;
 }
 
 /** A store that its baseline could not start gets no faults. */
@@ -68,18 +70,28 @@ export class Interpreter implements Stage {
   get played(): Played {
     const { scenario, aimedMoments, hitHosts, lastWrite, takeoverCount } = this.context;
     const acts = [...scenario.acts, ...this.#log.acts.filter((act) => !this.#log.idle.has(act))];
-    const { points, mappedFiles, hasShutDown } = this.crashPoints;
+    const { points, mappedFiles, hasShutDown, isContinued } = this.crashPoints;
     const triesPoints = findScripts(scenario)?.rounds.some(({ play }) => play === 'crash-points');
     const tried = triesPoints && {
       crashPoints: [...points.values()],
       mappedFiles: [...mappedFiles],
       hasShutDown,
     };
+    const work = findScripts(scenario)?.row?.rare;
+    const rare = work && {
+      ...(isContinued && { kind: work.kind }),
+      points: this.crashPoints.listRarePoints(),
+    };
     return {
       scenario: withScripts({ ...scenario, acts: acts.sort((a, b) => a.at - b.at) }, undefined),
       outages: this.nemesis.outages,
       moments: [...aimedMoments.values()],
-      hits: { hitHosts: [...hitHosts], takeovers: lastWrite && takeoverCount, ...tried },
+      hits: {
+        hitHosts: [...hitHosts],
+        takeovers: lastWrite && takeoverCount,
+        ...tried,
+        ...(rare && { rare }),
+      },
     };
   }
 

@@ -6,13 +6,22 @@
 import { hashText } from '../../base/lib/hash.ts';
 import type { CrashPoint } from '../scenario/rounds/scripts.ts';
 import type { CrashForm } from '../trace/crash-form.ts';
-import { findTrigger, isDangerous, isOfRepair, isTearable, listOpenForms } from './tried-points.ts';
+import {
+  findTrigger,
+  isDangerous,
+  isOfRepair,
+  isTearable,
+  listCalls,
+  listOpenForms,
+  nameCall,
+} from './tried-points.ts';
 
 /** A point is overdue after so many misses. It is still awaited, but no longer keeps others waiting. */
 const MAX_MISSES = 3;
 /** A point is rare if another has been passed more than so many times as often. */
 const RARITY = 4;
-const RANKS = { dangerousCall: 0, dangerous: 1, call: 2, variant: 3, state: 4 };
+/** Each call is tried once before any gets a second variant or state of the disk. */
+const RANKS = { dangerousCall: 0, call: 1, dangerous: 2, variant: 3, state: 4 };
 
 export interface Candidate extends Readonly<CrashPoint> {
   /**
@@ -51,7 +60,8 @@ export function chooseNextCrash(
   const [rank, isRare] = [createRanking(points), testRarity(points)];
   const getDelay = ({ misses }: Candidate): number => Math.floor(misses / MAX_MISSES);
   // Other crashes often lead to a point of the recovery at no cost.
-  const mayWait = (point: Candidate): boolean => point.way === 'crash' && rank(point) > RANKS.dangerous;
+  const mayWait = (point: Candidate): boolean =>
+    point.way === 'crash' && (!isDangerous(point) || rank(point) > RANKS.dangerous);
   const open = points
     .filter((point) => listOpenForms(point, kind).length > 0)
     .sort(
@@ -71,7 +81,7 @@ export function chooseNextCrash(
       point.way === 'chance' ||
       (getDelay(point) === 0 && (point.way !== 'later' || isDangerous(point))),
   );
-  const isFree = !first || getDelay(first) > 0 || (isRecovering && rank(first) > RANKS.call);
+  const isFree = !first || getDelay(first) > 0 || (isRecovering && rank(first) > RANKS.dangerous);
   const due = open.filter((point) => isFree || rank(point) <= rank(first));
   const lead = isRecovering ? chooseInRecovery(due, points, lastHit) : first;
   if (
@@ -147,15 +157,15 @@ function listNames(points: readonly Candidate[]): readonly string[] {
 }
 
 /** A variant is a call that has been tried after another change. A lower rank is more urgent. */
-function createRanking(points: readonly Candidate[]): (point: Candidate) => number {
-  const getCall = ({ call, part, file }: Candidate): string => `${call} ${part} ${file}`;
-  const triedCalls = new Set(points.filter(({ tried }) => tried.length > 0).map(getCall));
+export function createRanking(
+  points: readonly CrashPoint[],
+): (point: CrashPoint & Partial<Pick<Candidate, 'way'>>) => number {
+  const triedCalls = new Set(listCalls(points).tried);
   return (point) => {
     if (isOfRepair(point, points)) return RANKS.state;
-    const isNew = !triedCalls.has(getCall(point));
+    const isNew = !triedCalls.has(nameCall(point));
     if (point.tried.length > 0) return isDangerous(point) ? RANKS.variant : RANKS.state;
-    if (!isDangerous(point)) return isNew ? RANKS.call : RANKS.variant;
-    if (point.way === 'later') return RANKS.call;
-    return isNew ? RANKS.dangerousCall : RANKS.dangerous;
+    if (!isNew) return isDangerous(point) ? RANKS.dangerous : RANKS.variant;
+    return isDangerous(point) && point.way !== 'later' ? RANKS.dangerousCall : RANKS.call;
   };
 }

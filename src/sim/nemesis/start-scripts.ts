@@ -4,6 +4,7 @@ import type { Stage } from './generator.ts';
 import { playCrashPoints } from './generators/crash-points.ts';
 import * as outages from './generators/outages.ts';
 import { atRareMoments } from './generators/rare-moments.ts';
+import { playRareWork } from './generators/rare-work.ts';
 import * as requests from './generators/requests.ts';
 
 const SCRIPTS: Readonly<Record<NonNullable<Round['play' | 'requests']>, outages.Script>> = {
@@ -13,6 +14,7 @@ const SCRIPTS: Readonly<Record<NonNullable<Round['play' | 'requests']>, outages.
   'new-leaders': outages.onAcknowledgement(outages.isolateNewLeaders),
   'short-write': outages.onAcknowledgement(outages.cutWriteShort),
   'crash-points': playCrashPoints,
+  'rare-work': playRareWork,
   'fill-logs': requests.fillLogs,
   'write-at-replicas': requests.writeAtReplicas,
 };

@@ -8,6 +8,11 @@ const MAX_KILLS = 40;
 /** Fewer appends may be those of a snapshot. */
 const MIN_LOG_APPENDS = 16;
 
+export function createCrashPoint(call: PointCall): CrashPoint {
+  const untried = { passes: 0, crashCount: 0, tried: [], hasStoppedAll: false };
+  return { ...call, ...untried, isOfRecovery: false, isOfShutdown: false };
+}
+
 export function isWrite({ call }: PointCall): boolean {
   return call === 'write' || call === 'print';
 }
@@ -20,6 +25,20 @@ export function isDangerous({ call }: PointCall): boolean {
 /** Such a write is also an ordinary point, which gets all other forms of crash. */
 export function isTearable({ part }: PointCall): boolean {
   return part === 'blocks';
+}
+
+/** The points of one call differ only in the previous change. */
+export function nameCall({ call, part, file }: PointCall): string {
+  return `${call === 'print' ? 'write' : call} ${part && call === 'write' ? `${part} of ` : ''}${file}`;
+}
+
+/** A call counts as tried after one crash at any of its points. */
+export function listCalls(points: readonly CrashPoint[]): Readonly<Record<'tried' | 'untried', string[]>> {
+  const tried = new Set(points.filter((point) => point.tried.length > 0).map(nameCall));
+  return {
+    tried: [...tried],
+    untried: [...new Set(points.map(nameCall))].filter((call) => !tried.has(call)),
+  };
 }
 
 /** Returns the crash under load that has first led to a point. */

@@ -173,7 +173,7 @@ function createLoopError(
   return new CustomProtocolError(problem, { kind: 'endless-loop', ...facts, place: location });
 }
 
-function getHosting({ world: { hosting } }: Simulation<ServingNode>): WatchedHosting {
+export function getHosting({ world: { hosting } }: Simulation<ServingNode>): WatchedHosting {
   assert('progress' in hosting, "these hosts run no user's code");
   return hosting as object as WatchedHosting;
 }

@@ -5,10 +5,13 @@ import {
   isDangerous,
   isTearable,
   isTried,
+  listCalls,
   listUntearableLogs,
   listUrgentPoints,
 } from '../../../sim/nemesis/tried-points.ts';
 import type { Baseline } from '../../../sim/scenario/baseline.ts';
+import type { CrashPoint } from '../../../sim/scenario/rounds/scripts.ts';
+import { CRASH_KINDS, listRarePoints } from '../../search/grade/rare-runs.ts';
 import type { Row } from '../../search/grade/row.ts';
 
 export interface CrashPointReport {
@@ -18,44 +21,70 @@ export interface CrashPointReport {
   readonly untried: readonly string[];
   /** Those of the untried points whose rename, unlink or truncation has not been tested at any other point either. */
   readonly urgent: readonly string[];
+  /** The same without the previous changes. A call is tried after one crash at any of its points. */
+  readonly calls: Readonly<Record<'tried' | 'untried', readonly string[]>>;
 }
 
-const MAX_NAMES = 3;
+type Search = { readonly subject: string; readonly points: readonly CrashPoint[] };
 
-export function reportCrashPoints({ crashPoints }: Row): CrashPointReport | undefined {
-  const listNames = (points: typeof crashPoints): readonly string[] => points.map(({ name }) => name);
-  if (crashPoints.length === 0) return undefined;
+const MAX_NAMES = 3;
+const VERBS = { kill: 'are killed', crash: 'lose power' };
+
+export function reportCrashPoints(row: Row): CrashPointReport | undefined {
+  const points = listSearches(row).flatMap((search) => search.points);
+  const listNames = (some: readonly CrashPoint[]): readonly string[] => [
+    ...new Set(some.map(({ name }) => name)),
+  ];
+  if (points.length === 0) return undefined;
+  const untried = listNames(points.filter((point) => !isTried(point)));
+  const tried = points.filter(({ name }) => !untried.includes(name));
   return {
-    tried: listNames(crashPoints.filter(isTried)),
-    partial: listNames(crashPoints.filter((point) => isTried(point) && !point.hasStoppedAll)),
-    untried: listNames(crashPoints.filter((point) => !isTried(point))),
-    urgent: listNames(listUrgentPoints(crashPoints)),
+    tried: listNames(tried),
+    partial: listNames(tried.filter((point) => !point.hasStoppedAll)),
+    untried,
+    urgent: listNames(listSearches(row).flatMap((search) => listUrgentPoints(search.points))),
+    calls: listCalls(points),
   };
 }
 
+/** A row has the points of its load, and those of an action or of timers for each kind of crash. */
+function listSearches(row: Row): readonly Search[] {
+  const { title, hasQuickAction } = row.situation;
+  const rare = CRASH_KINDS.map((kind) => ({
+    subject: hasQuickAction ? `during ${title}, hosts ${VERBS[kind]}` : `after idling, ${title}`,
+    points: listRarePoints(row, kind),
+  }));
+  return [{ subject: title, points: row.crashPoints }, ...rare].filter(({ points }) => points.length > 0);
+}
+
+function describeSearch({ subject, points }: Search, hasFailed: boolean): string {
+  const tried = points.filter(isTried);
+  const partialCount = tried.filter((point) => !point.hasStoppedAll).length;
+  const begunCount = points.filter((point) => point.tried.length > 0).length - tried.length;
+  const calls = listCalls(points);
+  const left = points.filter(
+    (point) => (isDangerous(point) || isTearable(point)) && point.tried.length === 0,
+  );
+  const names = joinSome(
+    left.map(({ name }) => `\`${name}\``),
+    'others in grade.json',
+  );
+  return [
+    `${subject} at ${tried.length} of ${formatCount(points.length, 'crash point')}`,
+    partialCount > 0 && `at ${partialCount} of these, only some hosts had reached the point`,
+    begunCount > 0 &&
+      `${formatCount(begunCount, 'more point has', 'more points have')} disk states that were not tried`,
+    tried.length < points.length &&
+      !hasFailed &&
+      `${calls.tried.length} of ${formatCount(calls.tried.length + calls.untried.length, 'call')} had a crash`,
+    names && !hasFailed && `not tried: ${names}`,
+  ]
+    .filter(Boolean)
+    .join('; ');
+}
+
 export function describeCrashPoints(rows: readonly Row[], baseline: Baseline | undefined): readonly string[] {
-  const counts = rows.flatMap((row) => {
-    const { tried = [], partial = [], untried = [] } = reportCrashPoints(row) ?? {};
-    const total = tried.length + untried.length;
-    const some =
-      partial.length > 0 ? `; at ${partial.length} of these, only some hosts had reached the point` : '';
-    const begunCount = row.crashPoints.filter((point) => point.tried.length > 0).length - tried.length;
-    const begun =
-      begunCount > 0
-        ? `; ${formatCount(begunCount, 'more point has', 'more points have')} disk states that were not tried`
-        : '';
-    const left = row.crashPoints.filter(
-      (point) => (isDangerous(point) || isTearable(point)) && point.tried.length === 0,
-    );
-    const names = joinSome(
-      left.map(({ name }) => `\`${name}\``),
-      'others in grade.json',
-    );
-    const rest = names && !row.hasFailed ? `; not tried: ${names}` : '';
-    return total === 0
-      ? []
-      : `${row.situation.title} at ${tried.length} of ${formatCount(total, 'crash point')}${some}${begun}${rest}`;
-  });
+  const counts = rows.flatMap((row) => listSearches(row).map((one) => describeSearch(one, row.hasFailed)));
   const mapped = [
     ...new Set(rows.flatMap(({ runs }) => runs.flatMap(({ mappedFiles = [] }) => mappedFiles))),
   ];
@@ -72,7 +101,7 @@ function joinSome(names: readonly string[], rest: string): string {
 
 function describeGaps(rows: readonly Row[]): readonly string[] {
   const hasShutDown = rows.some(({ runs }) => runs.some((run) => run.hasShutDown));
-  const points = rows.flatMap((row) => row.crashPoints);
+  const points = rows.flatMap(listSearches).flatMap((search) => search.points);
   const hasCompacted = points.some((one) => isDangerous(one) && !one.isOfRecovery && !one.isOfShutdown);
   const untorn = joinSome(listUntearableLogs(points), 'other files');
   return [

@@ -32,6 +32,8 @@ export interface StoreTable extends NamedStore {
   readonly error?: string | undefined;
   /** Set if it could not be started, written or read, so that no fault was tried. */
   readonly neverServed: boolean;
+  /** How long the store has run without a restart, in simulated time. Absent if no promised row has crash points. */
+  readonly uptimeMs?: number | undefined;
   /** The model of registers that its scenario promises. */
   readonly promisedModel?: string | undefined;
   /** The causes of the previous grading that have not shown again, each with the runs that could have shown it. */
@@ -192,6 +194,7 @@ function createTable(store: GradedStore, getNumber: (failure: RowFailure) => num
     ),
     error,
     neverServed: grading?.cannotServe === true,
+    uptimeMs: grading?.uptimeTicks,
     promisedModel: scenario && findPromise(scenario, 'register'),
     unseen: (earlier ?? [])
       .filter((cause) => cause.seen.length === 0)

@@ -31,7 +31,7 @@ function describeOutcome(table: StoreTable, isBrief: boolean): string {
     return `the store breaks a promise of its scenario${isByDesign ? ' by its design:' : '; begin with'} (${first.number})${isBrief && !isByDesign ? '' : ` ${summarizeCause(first)}`}${table.error ? `; the table is incomplete: ${table.error}` : ''}`;
   const expected = [...new Set(table.failures.filter((failure) => failure.expected).map(nameFailure))];
   if (table.verdict === 'passed')
-    return `no promise of the scenario was broken${table.failures.some(({ promised }) => promised) ? ', apart from accepted failures' : ''}${expected.length > 0 ? `; the store failed as the scenario expects: ${joinWithAnd(expected)}` : ''}${describeUrgent(table)}`;
+    return `no promise of the scenario was broken${table.failures.some(({ promised }) => promised) ? ', apart from accepted failures' : ''}${expected.length > 0 ? `; the store failed as the scenario expects: ${joinWithAnd(expected)}` : ''}${describeUrgent(table)}${describeUptime(table)}`;
   const isOpen =
     table.unreached.length > 0 ||
     table.rows.some(({ cells }) => Object.values(cells).some(({ promised, reason }) => promised && reason));
@@ -47,6 +47,12 @@ function describeUrgent({ rows }: StoreTable): string {
   const [first, ...others] = new Set(rows.flatMap((row) => (row.promised && row.crashPoints?.urgent) || []));
   const rest = others.length > 0 ? ` and ${formatCount(others.length, 'other')}` : '';
   return first ? `; however, a promised row did not finish testing the crash point \`${first}\`${rest}` : '';
+}
+
+function describeUptime({ uptimeMs }: StoreTable): string {
+  if (uptimeMs === undefined) return '';
+  const [minutes, seconds] = [Math.floor(uptimeMs / 60_000), Math.floor(uptimeMs / 1000)];
+  return `; the store idled for ${minutes > 1 ? `${minutes} min` : `${seconds} s`} without a restart, so slower timers were not tested`;
 }
 
 /** A pass must not hide the failures beside it. */

@@ -61,11 +61,16 @@ export class StoreGrading {
     for (const situation of chosen ?? all) this.#addRow(situation);
     this.obstacle = options.rowNames && findIdleChoice(all, options.rowNames);
     this.savedMixtures = SAVED_MIXTURES.map((situation) => new Row(situation, scenario, this.rows[0]));
-    this.#runner = new RowRunner(this.rows, options);
+    this.#runner = new RowRunner(this.rows, this.#limits, options);
   }
 
   get shownRows(): readonly Row[] {
     return [...this.rows, ...this.savedMixtures.filter(({ failures }) => failures.length > 0)];
+  }
+
+  /** How long the store has run without a restart, if it has idled. */
+  get uptimeTicks(): number | undefined {
+    return this.#runner.timers?.ticks;
   }
 
   /** The `sometimes` assertions that no run has reached. */
@@ -120,6 +125,8 @@ export class StoreGrading {
     await this.#fill(promised.filter(({ situation }) => situation.after === undefined));
     const ready = promised.filter(({ situation }) => this.#revise(situation) === situation);
     await this.#fill(ready);
+    await this.#runner.findTimers(ready);
+    await this.#fill([...new Set([...this.rows.slice(0, 1), ...ready])]);
     await this.#search((cause) => (cause.isOnlyMixed ? undefined : cause.findFurtherRun(ready)));
   }
 
@@ -181,7 +188,10 @@ export class StoreGrading {
     const isDue = (row: Row): boolean =>
       !row.situation.obstacle &&
       hasTime(row) &&
-      (row.begunCount === 0 || row.needsRun || (row.begunCount < seedCount && !this.rows[0]?.hasFailed));
+      (row.begunCount === 0 ||
+        row.needsRun ||
+        row.rareRun !== undefined ||
+        (row.begunCount < seedCount && !this.rows[0]?.hasFailed));
     await this.#search((cause) => cause.findUnrepeated(rows));
     // The likeliest rows get a run before the long ones with crash points.
     await this.#runEach(

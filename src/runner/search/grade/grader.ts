@@ -3,6 +3,7 @@
 import type { Budget } from '../../../base/os/budget.ts';
 import type { RoundChoice } from '../../../sim/nemesis/plan/expand.ts';
 import type { Expectation } from '../../../sim/scenario/expectation.ts';
+import type { Timers } from '../../baseline/find-timers.ts';
 import type { Symptom } from '../../shrink/reruns/cut-run.ts';
 import type { AcceptedKeys } from '../accepted/accepted-keys.ts';
 import type { Trial } from '../explore/trial.ts';
@@ -51,6 +52,7 @@ export interface Grader {
   runRow(task: RowTask): Promise<RowResult>;
   /** Returns the failures of the shorter run, which then takes the place of the whole one. */
   cutFinding(task: CutTask): Promise<readonly SavedFailure[]>;
+  findTimers(seed: number): Promise<Timers>;
   /** Whether `--fail-fast` has stopped it amid a run. */
   readonly isClosed?: boolean;
   runTrial(trial: Trial, choice: RoundChoice, expectations: readonly Expectation[]): Promise<AimedResult>;

@@ -4,9 +4,12 @@ import { must } from '../../../base/lib/assert.ts';
 import { MAX_SEED } from '../../../base/lib/random.ts';
 import { runInOrder } from '../../../base/os/run-in-order.ts';
 import { shareCrashPoints } from '../../../sim/nemesis/tried-points.ts';
+import type { RoundLimits } from '../../../sim/scenario/rounds/limits.ts';
+import type { Timers } from '../../baseline/find-timers.ts';
 import { planNearTrial } from '../explore/near.ts';
 import { type DueRun, hasSameCause } from './earlier-cause.ts';
 import type { CutTask, Grader, GradingOptions, RowResult, RowTask } from './grader.ts';
+import { needsTimers, planRareRun } from './rare-runs.ts';
 import type { Row, RowFailure, SavedFailure } from './row.ts';
 import { planRun } from './situations.ts';
 import { Standbys } from './standbys.ts';
@@ -18,13 +21,15 @@ interface DueCut {
 }
 
 export class RowRunner {
+  timers: Timers | undefined;
   readonly #rows: readonly Row[];
+  readonly #limits: RoundLimits;
   readonly #options: GradingOptions;
   readonly #standbys = new Standbys();
   readonly #dueCuts: DueCut[] = [];
 
-  constructor(rows: readonly Row[], options: GradingOptions) {
-    [this.#rows, this.#options] = [rows, options];
+  constructor(rows: readonly Row[], limits: RoundLimits, options: GradingOptions) {
+    [this.#rows, this.#limits, this.#options] = [rows, limits, options];
   }
 
   /** Makes each of these runs, if its row is still wanted when its turn comes. */
@@ -56,7 +61,22 @@ export class RowRunner {
     // Any sooner, what a row learns from the others would depend on the number of workers.
     const shared = shareCrashPoints(this.#rows.flatMap(({ crashPoints }) => crashPoints));
     for (const row of this.#rows) row.sharedPoints = shared;
+    this.#planRareRuns();
     await this.cutFindings();
+  }
+
+  /** Lets the store idle once, if one of these rows would crash it at the points of its timers. */
+  async findTimers(rows: readonly Row[]): Promise<void> {
+    const { graders, firstSeed, budget, onBegin } = this.#options;
+    const row = rows.find(needsTimers);
+    if (this.timers || !row || budget.isStopped) return;
+    onBegin?.(row, 'own');
+    this.timers = await must(graders[0], 'a worker').findTimers(firstSeed);
+    this.#planRareRuns();
+  }
+
+  #planRareRuns(): void {
+    for (const row of this.#rows) row.rareRun = planRareRun(row, this.#rows, this.#limits, this.timers);
   }
 
   /** Replaces the evidence of the broken promises so far, which are already announced, by that of their cut runs. */
@@ -96,13 +116,13 @@ export class RowRunner {
         wholeFile: cut?.wholeFile,
       };
     }
-    const { situation, needsShortRun: isShort } = row;
+    const { situation, needsShortRun: isShort, rareRun } = row;
     row.shortRun = isShort ? 'running' : 'over';
     const attempt = isShort ? 0 : row.begunCount++;
     return {
       name: situation.name,
       seed: (firstSeed + attempt) % (MAX_SEED + 1),
-      choice: isShort ? situation.shortRun : planRun(situation, attempt, row.continuedPoints),
+      choice: isShort ? situation.shortRun : (rareRun ?? planRun(situation, attempt, row.continuedPoints)),
       // The short run has had the same seed.
       isRetry: attempt === 0 && row.runs.length > 0,
     };

@@ -2,6 +2,7 @@
 
 import { formatCount } from '../../../base/lib/words.ts';
 import { BUSY, NEW_LEADERS } from '../../../sim/nemesis/catalogue.ts';
+import type { RoundChoice } from '../../../sim/nemesis/plan/expand.ts';
 import {
   isBudgetSpent,
   isTried,
@@ -72,6 +73,8 @@ export class Row {
   hasPassedShortRun = false;
   /** The crash points that all rows had seen after the last pass, without their tries. */
   sharedPoints: readonly CrashPoint[] = [];
+  /** Its next run, if that belongs to an action or a timer. */
+  rareRun: RoundChoice | undefined;
   readonly #scenario: Scenario;
   /** What fails without any fault also fails with one, even if the runs of this row have missed it. */
   readonly #calm: Row | undefined;

@@ -38,6 +38,8 @@ export interface Situation {
   readonly plan?: (attempt: number) => RowRun;
   /** For a promised row with crash points: its first run without them. */
   readonly shortRun?: RoundChoice;
+  /** Set for the row of an action that stops no server. */
+  readonly hasQuickAction?: boolean;
 }
 
 export const OWN_ROUNDS = 'own-rounds';
@@ -66,6 +68,7 @@ export function listSituations({
         name: `action-${name}`,
         title: `the action ${name}`,
         isPromised: true,
+        hasQuickAction: !isSerial,
         choice: {
           kinds: [],
           keepsMajority: limits.keepsMajority,

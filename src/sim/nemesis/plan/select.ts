@@ -9,6 +9,7 @@ import { type CatalogueEntry, findReplicas, listCatalogue } from '../catalogue.t
 import { type FaultGenerator, LONG, type Plan } from '../generator.ts';
 import { atEachCrashPoint } from '../generators/crash-points.ts';
 import { anyFault } from '../generators/random.ts';
+import { planRareWork } from '../generators/rare-work.ts';
 import { allows, isDestructive } from '../nemesis.ts';
 
 /** What loses writes most often. Each run begins with two of these, and three seeds in a row put each first. */
@@ -45,6 +46,7 @@ export function findObstacle(
 
 /** The row of an action has no generator. */
 export function selectRow({ name, isShort, ...run }: RowRun, plan: Plan): readonly (readonly Step[])[] {
+  if (run.rare) return [[planRareWork(run.rare, { ...plan, ...run })]];
   const generator = run.crashPoints
     ? atEachCrashPoint(plan.limits.kinds.includes('kill') ? 'kill' : 'crash')
     : listCatalogue(plan.limits.kinds).find((entry) => entry.name === name)?.generator;

@@ -23,6 +23,16 @@ export interface RowRun {
   readonly hasShutdowns?: boolean;
   /** Whether the scenario promises to survive kills. */
   readonly hasKills?: boolean;
+  /** Takes the place of the row's generator. `crashPoints` are then the points of this work. */
+  readonly rare?: RareWork;
+}
+
+/** Work that no load brings about. Without an action, the hosts idle until their timers fire. */
+export interface RareWork {
+  readonly kind: 'kill' | 'crash';
+  readonly action?: { readonly name: string; readonly host: number } | undefined;
+  /** How long the work takes to come, or to end. */
+  readonly ticks: number;
 }
 
 export interface Fault {
@@ -62,7 +72,14 @@ export interface Step extends Fault {
   /** The load of the whole run is then light. */
   readonly isSlow?: true;
   /** This script injects the fault during the run, and must have ended it by `round.until`. It begins when the previous script has ended. */
-  readonly play?: 'outage' | 'sudden-outage' | 'in-turn' | 'new-leaders' | 'short-write' | 'crash-points';
+  readonly play?:
+    | 'outage'
+    | 'sudden-outage'
+    | 'in-turn'
+    | 'new-leaders'
+    | 'short-write'
+    | 'crash-points'
+    | 'rare-work';
   /** Sends requests around a fault that has no such script. */
   readonly requests?: 'fill-logs' | 'write-at-replicas';
 }
@@ -87,6 +104,8 @@ export interface CrashPoint extends PointCall {
   crashCount: number;
   /** Whether all hosts that pass it have once been stopped there together. */
   hasStoppedAll: boolean;
+  /** Only for a point of rare work: how long after the start of the action or of the server it has come. */
+  waitTicks?: number;
 }
 
 export type FaultEffect = 'crash' | 'kill' | 'pause' | 'isolate' | 'cut' | 'hold-out' | 'hold-in';

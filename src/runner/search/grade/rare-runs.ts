@@ -1,0 +1,92 @@
+/** The further runs of a promised row, which crash the hosts around an operator's action or a slow timer. */
+
+import { must } from '../../../base/lib/assert.ts';
+import type { TraceIndex } from '../../../check/trace/trace-index.ts';
+import type { RoundChoice } from '../../../sim/nemesis/plan/expand.ts';
+import { listCalls, mergeCrashPoints } from '../../../sim/nemesis/tried-points.ts';
+import type { RoundLimits } from '../../../sim/scenario/rounds/limits.ts';
+import type { CrashPoint, RareWork } from '../../../sim/scenario/rounds/scripts.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { hostNumber } from '../../../sim/world/node-ids.ts';
+import type { Timers } from '../../baseline/find-timers.ts';
+import type { Row } from './row.ts';
+
+export const CRASH_KINDS = ['kill', 'crash'] as const;
+/** A row goes on with each kind of crash up to this run, while a call is untried. */
+const MAX_RUNS = 3;
+
+/** Returns the slowest action that has succeeded in a run. */
+export function measureAction(
+  { actions }: TraceIndex,
+  { hosts }: Scenario,
+): Omit<RareWork, 'kind'> | undefined {
+  const ends = actions.filter(({ note }) => note.phase !== 'began' && note.phase !== 'skipped');
+  const begins = actions.filter(({ note }) => note.phase === 'began');
+  const timed = ends.flatMap(({ event: { node, tick }, note: { name, phase } }) => {
+    const [begin] = begins.splice(
+      begins.findIndex(({ event }) => event.node === node),
+      1,
+    );
+    const action = { name, host: hostNumber(node, hosts.length) };
+    return phase === 'succeeded' && begin ? { action, ticks: tick - begin.event.tick } : [];
+  });
+  return timed.sort((a, b) => b.ticks - a.ticks)[0];
+}
+
+/** Whether the row would crash the hosts at the points of their timers. */
+export function needsTimers(row: Row): boolean {
+  return row.situation.shortRun !== undefined && !row.situation.obstacle && !row.hasFailed && !row.isSpoiled;
+}
+
+/** Returns the points of rare work at which the row has tried this kind of crash, or was to. */
+export function listRarePoints({ runs }: Pick<Row, 'runs'>, kind: RareWork['kind']): readonly CrashPoint[] {
+  return mergeCrashPoints(runs.flatMap(({ rare }) => (rare?.kind === kind ? rare.points : [])));
+}
+
+/** @param rows all of the table, beginning with the one without faults */
+export function planRareRun(
+  row: Row,
+  rows: readonly Row[],
+  limits: RoundLimits,
+  timers: Timers | undefined,
+): RoundChoice | undefined {
+  const { name, choice, hasQuickAction } = row.situation;
+  if (!choice || row.hasFailed || row.isSpoiled) return undefined;
+  const plan = (rare: RareWork, crashPoints: readonly CrashPoint[]): RoundChoice => ({
+    ...choice,
+    kinds: row === rows[0] ? [] : [rare.kind],
+    plan: { name, attempt: row.begunCount, rare, crashPoints },
+  });
+  const listing = row.runs.find(({ rare }) => rare)?.rare;
+  // The idle run has no checkers, so one with them must show why a server has ended.
+  if (row === rows[0])
+    return timers?.hasEnded && !listing ? plan({ kind: 'kill', ticks: timers.ticks }, []) : undefined;
+  const work = hasQuickAction ? row.runs.find((run) => run.action)?.action : undefined;
+  if (!work && !(timers && needsTimers(row) && !row.needsRun)) return undefined;
+  const kinds = CRASH_KINDS.filter((kind) =>
+    work ? mayCrash(kind, rows, limits) : choice.kinds.includes(kind),
+  );
+  if (work && !listing) return kinds[0] && plan({ ...work, kind: kinds[0] }, []);
+  const usual = new Set([...row.sharedPoints, ...row.crashPoints].map((point) => point.name));
+  const found = must(work ? listing : timers, 'points').points.filter((point) => !usual.has(point.name));
+  for (const kind of kinds) {
+    const runs = row.runs.filter(({ rare }) => rare?.kind === kind);
+    const points = runs.length === 0 ? found : listRarePoints(row, kind);
+    const { tried, untried } = listCalls(points);
+    const hasProgress =
+      tried.length > listCalls(listRarePoints({ runs: runs.slice(0, -1) }, kind)).tried.length;
+    if (untried.length === 0 || runs.length >= MAX_RUNS || (runs.length > 0 && !hasProgress)) continue;
+    const ticks = Math.max(work?.ticks ?? 0, ...points.map(({ waitTicks = 0 }) => waitTicks));
+    return plan({ ...work, kind, ticks }, points);
+  }
+  return undefined;
+}
+
+/** An action must not be blamed for what the crash does alone. */
+function mayCrash(kind: RareWork['kind'], rows: readonly Row[], limits: RoundLimits): boolean {
+  const { kinds, keepsMajority, groups } = limits;
+  const isSpoiled = ({ situation: { name, isPromised }, isSpoiled }: Row): boolean =>
+    isPromised && isSpoiled && [kind, `${kind}-all`].includes(name);
+  const hasVictim = groups.some(({ minority }) => minority > 0 || !keepsMajority);
+  return kinds.includes(kind) && hasVictim && !rows.some(isSpoiled);
+}

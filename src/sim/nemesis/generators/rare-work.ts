@@ -1,0 +1,148 @@
+/**
+ * Crashes around work that no load brings about: an operator's action, or a slow timer. The first run for an action lists
+ * its points, and then ends one host. Each later run brings the work about again for each crash.
+ */
+
+import { must } from '../../../base/lib/assert.ts';
+import { RECOVERY_FAILOVERS, type RoundLimits } from '../../scenario/rounds/limits.ts';
+import type { CrashPoint, RareWork, Round, Step } from '../../scenario/rounds/scripts.ts';
+import type { Ticks } from '../context.ts';
+import type { Plan, Stage } from '../generator.ts';
+import { createRanking } from '../next-crash.ts';
+import { listOpenForms } from '../tried-points.ts';
+import { PointCrasher } from './point-crasher.ts';
+
+const WRITES_BEFORE_WORK = 16;
+/** A run has time for so many crashes at points, and waits for them for about this long in all. */
+const [MAX_CRASHES, MAX_WAIT_TICKS] = [12, 1_800_000];
+
+/** A timer may have jitter, and an action may be slower on a store with more data. */
+function extendWait(ticks: number, { failoverTicks }: RoundLimits): number {
+  return Math.ceil(1.25 * ticks + failoverTicks / 2);
+}
+
+function findLongestWait(points: readonly CrashPoint[]): number {
+  return Math.max(...points.map(({ waitTicks = 0 }) => waitTicks));
+}
+
+export function planRareWork({ kind, action, ticks }: RareWork, { limits, crashPoints = [] }: Plan): Step {
+  const { keepsMajority, exposed, failoverTicks } = limits;
+  const open = crashPoints.flatMap((point) =>
+    listOpenForms(point, kind)
+      .slice(0, 2)
+      .map(() => point),
+  );
+  const waits = open.slice(0, MAX_CRASHES).map(({ waitTicks = 0 }) => extendWait(waitTicks, limits));
+  const waitTicks = Math.min(
+    MAX_WAIT_TICKS,
+    waits.reduce((sum, wait) => sum + wait, 0),
+  );
+  const restFailovers = (waits.length + 2) * (keepsMajority ? RECOVERY_FAILOVERS + 1 : 1.5);
+  const isListing = action !== undefined && crashPoints.length === 0;
+  const victim = action && exposed.includes(action.host) ? action.host : 'leader';
+  return {
+    kind,
+    target: isListing || keepsMajority ? victim : 'all',
+    form: 'plain',
+    play: 'rare-work',
+    failovers: ((isListing ? 2 : 1) * extendWait(ticks, limits) + waitTicks) / failoverTicks + restFailovers,
+    isSlow: true,
+  };
+}
+
+export function* playRareWork(stage: Stage, round: Round): Ticks {
+  yield* stage.context.wait(round.at);
+  const crasher = new PointCrasher(stage, round);
+  const search = new RareWorkSearch(crasher, round);
+  yield* crasher.accompany(search.play(), () => search.needsWrites);
+}
+
+class RareWorkSearch {
+  needsWrites = false;
+  readonly #crasher: PointCrasher;
+  readonly #round: Round;
+  readonly #work: RareWork;
+
+  constructor(crasher: PointCrasher, round: Round) {
+    [this.#crasher, this.#round] = [crasher, round];
+    this.#work = must(crasher.stage.context.limits.scripts?.row?.rare, 'rare work');
+  }
+
+  /** The work is first done whole, since the first snapshot has no predecessor to destroy. */
+  *play(): Ticks {
+    const { context, nemesis, crashPoints, hosts, lastTick } = this.#crasher.stage;
+    const restart = (downTicks: number): void =>
+      void nemesis.inject({ kind: this.#round.kind, loses: 'all' }, hosts, context.tick + downTicks);
+    yield* this.#workWhole();
+    // Another action could repair what the restart has spoiled, so none follows.
+    if (!crashPoints.isContinued && this.#work.action) {
+      yield* this.#workWhole();
+      return restart(context.stepTicks);
+    }
+    // These writes may go to a file whose new name is not synced.
+    yield* this.#write();
+    restart(1);
+    yield* this.#tryPoints();
+    yield* context.wait(lastTick, () => hosts.every((host) => nemesis.isUp(host)));
+    restart(1);
+  }
+
+  *#workWhole(): Ticks {
+    const { context, crashPoints, lastTick } = this.#crasher.stage;
+    yield* this.#write();
+    const [known, startTick] = [new Set(crashPoints.points.keys()), context.tick];
+    this.#startAction();
+    yield* context.wait(Math.min(lastTick, startTick + extendWait(this.#work.ticks, context.limits)));
+    for (const [name, { firstTick }] of crashPoints.isContinued ? [] : crashPoints.passes)
+      if (!known.has(name)) must(crashPoints.points.get(name), 'a point').waitTicks = firstTick - startTick;
+  }
+
+  *#tryPoints(): Ticks {
+    const { context, crashPoints, lastTick } = this.#crasher.stage;
+    const [{ kind }, missed] = [this.#round, new Set<CrashPoint>()];
+    for (;;) {
+      yield* this.#write();
+      const points = crashPoints.listRarePoints();
+      const rank = createRanking(points);
+      const open = points.filter(
+        (point) =>
+          listOpenForms(point, kind).length > 0 &&
+          !missed.has(point) &&
+          context.tick + extendWait(point.waitTicks ?? 0, context.limits) < lastTick,
+      );
+      const [first] = open.toSorted((a, b) => rank(a) - rank(b));
+      const [form] = first ? listOpenForms(first, kind) : [];
+      if (!first || !form) return;
+      const aims = open.filter((one) => rank(one) === rank(first) && listOpenForms(one, kind)[0] === form);
+      this.#startAction();
+      const names = aims.map(({ name }) => name);
+      const isHit = yield* this.#crasher.try(names, form, extendWait(findLongestWait(aims), context.limits));
+      for (const aim of isHit ? [] : aims) missed.add(aim);
+      this.#crasher.acceptWeak(() => true);
+    }
+  }
+
+  /** It begins in the next tick, when a crash is already waiting for its point. */
+  #startAction(): void {
+    const { context, nemesis } = this.#crasher.stage;
+    const { action } = this.#work;
+    if (action === undefined) return;
+    const hosts = { kind: 'numbers', numbers: [action.host] } as const;
+    nemesis.log.add({ kind: 'action', name: action.name, at: context.tick + 1, hosts });
+  }
+
+  /** Gives the hosts something to lose, and waits until they may fail again. */
+  *#write(): Ticks {
+    const { context, nemesis, client, crashPoints, hosts, lastTick } = this.#crasher.stage;
+    const { hasDefaultPace, failoverTicks } = context.limits;
+    // While the hosts wait for a timer, the scenario's own load is all but off.
+    this.needsWrites = hasDefaultPace || !this.#work.action;
+    const lastCount =
+      context.writtenKeys.length + (this.needsWrites && client.canSend ? WRITES_BEFORE_WORK : 0);
+    const deadline = Math.min(lastTick, context.tick + (RECOVERY_FAILOVERS + 1) * failoverTicks);
+    yield;
+    yield* context.wait(deadline, () => !crashPoints.isRecovering && context.writtenKeys.length >= lastCount);
+    this.needsWrites = false;
+    yield* context.wait(deadline, () => nemesis.permit(this.#round, hosts).length > 0);
+  }
+}
