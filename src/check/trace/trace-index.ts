@@ -84,6 +84,7 @@ export class TraceIndex {
   /** Watches being opened and closed, and the changes they delivered. */
   readonly watches: IndexedEvent<EventOf<'watch-opened' | 'watch-told' | 'watch-closed'>>[] = [];
   readonly actions: IndexedNote<'action'>[] = [];
+  readonly states: IndexedNote<'state'>[] = [];
   readonly hangs: IndexedNote<'hung'>[] = [];
   readonly untested: IndexedNote<'untested'>[] = [];
   /** The clients that have exited, each with its last lines of output. */
@@ -242,6 +243,9 @@ export class TraceIndex {
         return;
       case 'action':
         this.actions.push({ position, event, note });
+        return;
+      case 'state':
+        this.states.push({ position, event, note });
         return;
       case 'hung':
         this.hangs.push({ position, event, note });

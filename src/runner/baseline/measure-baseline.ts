@@ -38,6 +38,7 @@ import { DrivenCluster } from './driven-cluster.ts';
 import { findReplicas } from './find-replicas.ts';
 import { measureFailover } from './measure-failover.ts';
 import { explainAccesses, explainLongResponses } from './obstacles.ts';
+import { findStateProblem, forwardsReads } from './own-copies.ts';
 import { ResponseProbe } from './probe-responses.ts';
 import {
   canOverwrite,
@@ -115,7 +116,8 @@ function* learnCluster(cluster: DrivenCluster, watch: ClusterWatch, needs: Basel
   const finalReads = createCensusReads(cluster);
   const quotePeers = (cue?: ErrorCue): readonly string[] =>
     watch.quotePeerErrors(trace, createWording(scenario), cue);
-  const judgeSoFar = (norm: Norm): JudgedRun => judge({ ...scenario, baseline: { norm } }, events);
+  const judgeSoFar = (norm: Norm, stateProblem?: string): JudgedRun =>
+    judge({ ...scenario, baseline: { norm, stateProblem } }, events);
   const stop = (obstacle: Obstacle, cue?: ErrorCue): Baseline => ({
     norm: OPEN_NORM,
     obstacle: { ...obstacle, evidence: [...obstacle.evidence, ...quotePeers(cue)] },
@@ -134,7 +136,10 @@ function* learnCluster(cluster: DrivenCluster, watch: ClusterWatch, needs: Basel
   const responses = probed?.responses;
   if (queue instanceof WorkloadRequests) queue.learned = responses;
   const readyTick = probed?.readyTick ?? (yield* cluster.awaitWrite());
-  if (readyTick !== undefined) yield* runLoad(cluster, trace);
+  if (readyTick !== undefined) {
+    yield* finalReads.recordStates('printed');
+    yield* runLoad(cluster, trace);
+  }
   const times = {
     startTicks: (readyTick ?? startTick) - startTick,
     operationTicks: measureOperations(listAccesses(trace, scenario)),
@@ -151,7 +156,8 @@ function* learnCluster(cluster: DrivenCluster, watch: ClusterWatch, needs: Basel
 
   const run = must(readRecovery(trace, scenario), 'final reads');
   const counts = countHosts(run);
-  const judged = judgeSoFar(counts);
+  const stateProblem = findStateProblem(run, watch.run);
+  const judged = judgeSoFar(counts, stateProblem);
   const failures = findFailures(scenario, judged);
   const open = judged.rows.find(({ checker, restsOnGuess }) => restsOnGuess && CHECKERS.includes(checker));
   const norm = {
@@ -191,6 +197,8 @@ function* learnCluster(cluster: DrivenCluster, watch: ClusterWatch, needs: Basel
     writesFiles,
     showsCopies: spread !== undefined && (spread.files > 0 ? spread.files > 1 : spread.hosts > 2),
     replicas: findReplicas(run, watch.run),
+    forwardsReads: forwardsReads(run, watch.run),
+    stateProblem,
     lines,
     failures,
     usualErrors: failures.length === 0 ? [...errors] : [],

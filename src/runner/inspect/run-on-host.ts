@@ -56,7 +56,7 @@ export function runOnHost(scenario: Scenario, { host: number, tick }: Stop, line
         world.hosting.processes?.updatePaused(client);
       }
       world.callNode(host, (node, now) =>
-        node.runCommand(now, `/bin/sh -c ${quote(`exec </dev/null; ${line}`)}`, onEnd, onOutput),
+        node.runCommand(now, `/bin/sh -c ${quote(`exec </dev/null; ${line}`)}`, onEnd, { onOutput }),
       );
     };
     const playTick = (): void => {

@@ -74,6 +74,7 @@ import { checkRegister, toTraceVerdict } from './judge-register.ts';
 import { judgeFutileActions } from './recovery/count-actions.ts';
 import { judgePanics } from './recovery/judge-panics.ts';
 import { byFinalReads, checkQueue, listAccesses } from './recovery/judge-recovery.ts';
+import { addStates } from './recovery/judge-states.ts';
 import { judgeLoad } from './recovery/judge-workload.ts';
 import { runsMaelstrom, runsServices } from './scenario-kind.ts';
 
@@ -172,7 +173,10 @@ export const CHECKER_FUNCTIONS: Readonly<Record<CheckerName, (run: CheckerInput)
       maxAgeTicks: parseTickLimit(wanted),
       countsRefusals: scenario.protocol?.ownNode !== undefined,
     }),
-  convergence: byFinalReads(checkFinalAgreement, checkConvergence),
+  convergence: byFinalReads(
+    (run, { scenario }) => addStates(checkFinalAgreement(run), run, scenario),
+    checkConvergence,
+  ),
   recovery: byFinalReads(checkRecovery),
   set: ({ trace, scenario }) => judgeWorkload('set', collectCalls(trace, scenario)),
   queue: byFinalReads(checkQueue),

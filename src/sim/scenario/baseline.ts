@@ -24,6 +24,10 @@ export interface Baseline {
   readonly showsCopies?: boolean;
   /** One key with the hosts that store it, if these are several. */
   readonly replicas?: { readonly key: string; readonly hosts: readonly number[] } | undefined;
+  /** Whether the hosts that serve a key all get its value from the same host. */
+  readonly forwardsReads?: boolean;
+  /** Why the `state` of a service can neither pass nor fail. */
+  readonly stateProblem?: string | undefined;
   /** Whether the workload has a request or a function that deletes. */
   readonly canDelete?: boolean;
   /** What was learned, for people. */
@@ -103,6 +107,7 @@ export function toBaselineField({
   failures = [],
   reasons = [],
   obstacle,
+  stateProblem,
 }: Baseline = {}): Norm | boolean {
-  return failures.length + reasons.length > 0 || obstacle !== undefined || (norm ?? false);
+  return failures.length + reasons.length > 0 || (obstacle ?? stateProblem) !== undefined || (norm ?? false);
 }

@@ -11,7 +11,18 @@ import type { ServiceHost } from './services.ts';
 const VALUES = ['host', 'index', 'address'];
 const LISTS = ['peers', 'others'];
 const TEMPLATE_FIELD = /(\$?)\{([a-z]\w*)(?: ?([+-]) ?(\d{1,9}))?\}/g;
-const FILLED_FIELDS = ['command', 'prepare', 'cwd', 'env', 'args', 'files', 'volumes', 'ready', 'actions'];
+const FILLED_FIELDS = [
+  'command',
+  'prepare',
+  'cwd',
+  'env',
+  'args',
+  'files',
+  'volumes',
+  'ready',
+  'actions',
+  'state',
+];
 /** A file that starts with `#!`, or a command line such as `sh -c …`. */
 export const SCRIPT = /^#!|\b(?:ba|da|z)?sh(?: -\w+)* -\w*c /;
 

@@ -142,6 +142,8 @@ interface ProcessFields {
   /** Whether generated faults leave its process alive. */
   readonly spared?: boolean;
   readonly actions?: Readonly<Record<string, ActionPlan>>;
+  /** A command that prints what its host holds. */
+  readonly state?: string;
   /** How many of the service's hosts wait for the action `join`. */
   readonly standby?: number;
 }

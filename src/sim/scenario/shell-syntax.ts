@@ -28,7 +28,7 @@ export function adviseOnShell(command: string): string | undefined {
   return `${syntax} needs a shell, so write ${line}, or put it in single quotes if it is meant literally`;
 }
 
-/** Returns a remark for each such command of an action or of the workload, and for escapes that nothing expands. */
+/** Returns a remark for each such command of an action, of a state or of the workload, and for escapes that nothing expands. */
 export function listShellRemarks(hosts: readonly ServiceHost[]): readonly string[] {
   const remarks = new Set<string>();
   const check = (owner: string, command = ''): void => {
@@ -38,6 +38,7 @@ export function listShellRemarks(hosts: readonly ServiceHost[]): readonly string
   for (const { process: plan } of hosts) {
     for (const [name, action] of Object.entries(plan?.actions ?? {}))
       for (const command of listCommands(action)) check(`the action ${name}`, command);
+    check(`the state of ${plan?.service}`, plan?.state);
     const tcp = plan?.use === 'workload' ? plan.tcp : undefined;
     for (const name of ROUTE_NAMES.filter((one) => /\\[rn]/.test(tcp?.[one]?.send ?? '')))
       remarks.add(

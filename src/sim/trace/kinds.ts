@@ -47,10 +47,21 @@ export type DelayNote =
 /** `unknown`: a join or a leave is under way, or has failed, and so may have taken effect. */
 export type Membership = 'member' | 'unknown' | 'left';
 
+/** What the `state` command of a host has printed last. `changing`: it had printed something else the time before. */
+export interface StateNote {
+  readonly kind: 'state';
+  readonly outcome: 'steady' | 'changing' | 'failed';
+  /** A short part of the output, or why the command has failed. */
+  readonly text: string;
+  /** The hash of the whole output. */
+  readonly hash: number;
+}
+
 /** What any system can add to the trace: free text, members, decisions and assertion results. */
 export type CommonNote =
   | ProcessNote
   | DelayNote
+  | StateNote
   /** A line that the user's code has printed. */
   | { readonly kind: 'said'; readonly text: string }
   | { readonly kind: 'member-joined'; readonly member: NodeId }

@@ -6,6 +6,7 @@ import type { Timer } from '../../base/lib/numbers.ts';
 import { node } from './fields/ids.ts';
 import { formatAction } from './format/action.ts';
 import { nodeName } from './format/name.ts';
+import { formatState } from './format/state.ts';
 import type { AnyMessage, AnyNote, CommonNote, CustomMessage } from './kinds.ts';
 import { PROCESS_NOTES } from './process-note.ts';
 
@@ -79,6 +80,11 @@ export const COMMON_NOTES: VariantTable<CommonNote> = {
       membership: optional(oneOf(['member', 'unknown', 'left'])),
     },
     format: (note) => formatAction(note),
+  },
+  state: {
+    code: 0x6b,
+    fields: { outcome: oneOf(['steady', 'changing', 'failed']), text, hash: uint },
+    format: (note) => formatState(note),
   },
   preempted: {
     code: 0x6c,

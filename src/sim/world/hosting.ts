@@ -98,7 +98,7 @@ export interface Hosting<Node extends HostedNode> {
     startBurst(burst: Burst): void;
     delay(host: Host<Node>, action: Preempt | Withhold): void;
   };
-  /** Set if a service has actions. */
+  /** Set if a service has actions or a `state`. */
   readonly operator?: { readonly isBusy: boolean; start(host: number, action: string): void } | undefined;
   /** Has an operator remove a node from the ring. `isLost` declares its data permanently lost. */
   removeNode?(node: NodeId, receiver: Host<Node>, isLost: boolean): void;

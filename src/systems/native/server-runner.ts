@@ -53,7 +53,9 @@ export class ServerRunner {
       new ServerCommand(line, project, tracer.path, { mayBeBuilt, limits, beside });
     const service = plan.role === undefined ? plan.service : undefined;
     this.#command = new ServerCommand(words, project, tracer.path, { mayBeBuilt, limits, service });
-    for (const line of Object.values(plan.actions ?? {}).flatMap(listCommands))
+    for (const line of Object.values(plan.actions ?? {})
+      .flatMap(listCommands)
+      .concat(plan.state ?? []))
       if (!/^\S*\$\{/.test(line)) this.checkCommand(line);
     this.#preparedFolder =
       prepareWords && getPreparedFolder(this.#createCommand(prepareWords), words, { files, env });

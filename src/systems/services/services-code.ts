@@ -16,6 +16,8 @@ export interface Probe {
   readonly onEnd: (failure: string | undefined) => void;
   /** Gets what it prints, with one byte in each character. */
   readonly onOutput?: (bytes: string, isError: boolean) => void;
+  /** Called when it receives data from another host. */
+  readonly onRead?: (host: number) => void;
 }
 
 /** A long step calls this now and then. It may print a line, and never changes the run. */

@@ -3,6 +3,7 @@
 import { must } from '../../../base/lib/assert.ts';
 import { toPlainText } from '../../../base/lib/terminal-codes.ts';
 import { formatCount, joinWithOr } from '../../../base/lib/words.ts';
+import { isOfStates } from '../../../check/recovery/states.ts';
 import { getReadValue } from '../../../check/trace/trace-index.ts';
 import type { TraceWitness } from '../../../check/trace/witness.ts';
 import { listTargetHosts, type Scenario } from '../../../sim/scenario/scenario.ts';
@@ -47,7 +48,9 @@ export function isOfCluster({ workload }: Scenario, { checker, witness }: Judged
   const isOperation = ({ kind }: RareEvent): boolean => kind === 'requested' || kind === 'called';
   return (
     workload?.target !== undefined &&
-    (checker === 'recovery' || checker === 'no-panic' || witness?.events.some(isOperation) === true)
+    (checker === 'recovery' ||
+      checker === 'no-panic' ||
+      (witness !== undefined && (witness.events.some(isOperation) || isOfStates(witness))))
   );
 }
 

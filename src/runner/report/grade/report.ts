@@ -157,6 +157,9 @@ function chooseVerdict(hasFailed: boolean, isOpen: boolean): StoreVerdict {
   return isOpen ? 'undecided' : 'passed';
 }
 
+const FORWARDED_READS =
+  'the hosts were not compared, since one host supplies the values of all reads; to compare their own copies, add `state` to the service: a command that prints what its host holds';
+
 function createTable(store: GradedStore, getNumber: (failure: RowFailure) => number): StoreTable {
   const { name, file, grading, swarm, error = grading?.obstacle, isFinished, earlier, notes = [] } = store;
   const { shownRows: rows = [], scenario, unreachedGoals: unreached = [], remarks = [] } = grading ?? {};
@@ -201,6 +204,9 @@ function createTable(store: GradedStore, getNumber: (failure: RowFailure) => num
       ...describeCrashPoints(rows, scenario?.baseline),
       ...(rows.some((row) => row.hasKeptLeader)
         ? ['no new leader was cut off, since no host took over']
+        : []),
+      ...(scenario?.baseline?.forwardsReads && !scenario.hosts.some(({ process }) => process?.state)
+        ? [FORWARDED_READS]
         : []),
       ...remarks,
       ...notes,

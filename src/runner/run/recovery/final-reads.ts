@@ -38,6 +38,8 @@ import { hasLastingFault } from '../../../sim/world/host-controls.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import type { World } from '../../../sim/world/world.ts';
 import { KernelNode } from '../../../systems/services/kernel-node.ts';
+import type { StateGoal } from '../../../systems/services/operator/compare-states.ts';
+import { Operator } from '../../../systems/services/operator/operator.ts';
 import { STEADY_MS } from '../../../systems/services/restart-timer.ts';
 import { CoveringWrites, chooseOldKeys } from './covering-writes.ts';
 import { findMembers, findNorm, isChecked, listAccesses } from './judge-recovery.ts';
@@ -149,6 +151,8 @@ export class FinalReads {
       hasLaggingWatcher(this.#trace, listAccesses(this.#trace, this.#scenario))
     )
       yield* sleep(this.#queue, WRITE_RETRY_TICKS);
+    // This comes after the last write, and has a time for recovery of its own.
+    yield* this.recordStates('equal');
     // A process that has been restarted just now may yet stay up.
     if (this.#awaitsHost) yield* sleep(this.#queue, STEADY_MS);
     if (this.#haveReadsWritten()) yield* sleep(this.#queue, SETTLE_TICKS);
@@ -160,6 +164,12 @@ export class FinalReads {
       ...(this.#sampledKeys.size > 0 && { sampledKeys: [...this.#sampledKeys] }),
     });
     this.#state = 'over';
+  }
+
+  *recordStates(goal: StateGoal): Script<void> {
+    const { operator } = this.#world.hosting;
+    const isWanted = isChecked(this.#scenario, 'convergence') && !this.#scenario.baseline?.stateProblem;
+    if (isWanted && operator instanceof Operator) yield* operator.recordStates(this.#members, goal);
   }
 
   /** A reading transaction of the built-in store may lock keys, and releases them only after its reply. */

@@ -25,6 +25,7 @@ export const SUMMARIES = {
   'clock-read': 'reads are stale in a run with a wrong clock',
   'lost-disk-read': 'reads are stale after the loss of a disk',
   convergence: 'the hosts end up with different values',
+  'convergence:state': 'the hosts end up with different states',
   'convergence:unreceived': 'the hosts disagree: one was never seen to receive a write',
   'convergence:unapplied': 'the hosts disagree: one receives a write, but does not serve it',
   'convergence:reordered': 'the hosts disagree: one receives two writes of a key in another order',
@@ -46,6 +47,8 @@ export interface Evidence extends Loss {
   readonly wasFull?: boolean;
   /** Whether a rerun has passed in which a lost change survives. */
   readonly hasCure?: boolean | undefined;
+  /** Whether the outputs of `state` differ. */
+  readonly isOfStates?: boolean;
   /** Why a host lacks a write that others have. */
   readonly miss?: Miss['kind'] | undefined;
 }
@@ -80,6 +83,7 @@ const RULES: Readonly<Record<string, readonly Rule[]>> = {
     ['register', () => true],
   ],
   convergence: [
+    ['convergence:state', ({ isOfStates }) => isOfStates],
     ['convergence:unreceived', ({ miss }) => miss === 'unreceived'],
     ['convergence:unapplied', ({ miss }) => miss === 'unapplied'],
     ['convergence:reordered', ({ miss }) => miss === 'reordered'],

@@ -261,7 +261,9 @@ export class Row {
     const hasLostWrite = this.listKnown().some((failure) => failure.column === 'writes');
     const hasOneOpinion =
       column === 'agreement' &&
+      this.#scenario.hosts.every(({ process }) => process?.state === undefined) &&
       (this.#scenario.baseline?.norm?.reading === 1 ||
+        this.#scenario.baseline?.forwardsReads ||
         (this.#calm ?? this).runs.every((run) => run.hasOneOpinion));
     const isHidden =
       passed.length === 0 ||

@@ -1,4 +1,4 @@
-/** The schema of a service's `actions`. Its output is valid input. */
+/** The schema of a service's `actions` and `state`. Its output is valid input. */
 
 import * as v from 'valibot';
 import { boolean, integer, matching, text, trueFlag } from './scalars.ts';
@@ -31,5 +31,6 @@ export const actionFields = {
     ),
     'what an operator does to a host; join and leave change the members',
   ),
+  state: optional(command, 'command that prints what this host holds; in the end all must print the same'),
   standby: optional(integer(1, 1000), 'how many of the hosts start only when the action join adds them'),
 };

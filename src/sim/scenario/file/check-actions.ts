@@ -1,4 +1,4 @@
-/** Checks the actions of services against the rest of a scenario file. */
+/** Checks the actions and the states of services against the rest of a scenario file. */
 
 import { joinWithOr } from '../../../base/lib/words.ts';
 import { isSerialAction, JOIN, listActions, listCommands } from '../actions.ts';
@@ -8,6 +8,8 @@ import type { ActionPlan } from '../services.ts';
 import type { Refusal } from './fault-refusals.ts';
 import type { ScenarioFile } from './scenario-fields.ts';
 import type { ReportError } from './with-check.ts';
+
+const NO_COMMAND = 'a command cannot run on the host of a service with a file';
 
 export function checkActions(file: ScenarioFile, reportError: ReportError): void {
   for (const [service, fields] of Object.entries(file.services ?? {})) {
@@ -21,6 +23,14 @@ export function checkActions(file: ScenarioFile, reportError: ReportError): void
         'the action join adds a standby host',
         'standby together with actions: { join: … }',
       );
+    if (fields.state !== undefined && !(testsCluster(file) && file.baseline !== false))
+      reportError(
+        [...path, 'state'],
+        'only the test of a cluster with a baseline compares states',
+        'state with rounds or recovery, and without baseline: false',
+      );
+    else if (fields.state !== undefined && !('command' in fields))
+      reportError([...path, 'state'], NO_COMMAND, 'a service with a command, such as node FILE');
     for (const [name, plan] of Object.entries<ActionPlan>(actions)) {
       const refusal = findActionRefusal(file, name, plan, 'command' in fields);
       if (refusal !== undefined) reportError([...path, 'actions', name], refusal.problem, refusal.allowed);
@@ -46,7 +56,7 @@ function findActionRefusal(
     return { problem: 'only the test of a cluster has actions', allowed: 'actions with rounds or recovery' };
   if (!hasCommand && listCommands(plan).length > 0)
     return {
-      problem: 'a command cannot run on the host of a service with a file',
+      problem: NO_COMMAND,
       allowed: 'call, stopped: true, or a service with a command',
     };
   if (plan.call !== undefined && file.workload?.adapter === undefined)

@@ -17,6 +17,7 @@ const DROP_REASON_TEXTS: Readonly<Record<DropReason, string>> = {
 
 /** The notes whose text continues a sentence that begins with the host's name. */
 const NOTES_WITH_VERB: readonly AnyNote['kind'][] = [
+  'state',
   'signal-received',
   'process-exited',
   'process-killed',

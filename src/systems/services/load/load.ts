@@ -151,7 +151,7 @@ export function loadServices(bundleJson: string): ServicesCode {
           ...(probe.onOutput && { outputBytes: LIMITS.response }),
         });
       const program = new CommandProcess(kernel, process, start, hostKey, {
-        ...(probe.onOutput && { onOutput: probe.onOutput }),
+        ...probe,
         onEnd: (end, lastLine) =>
           probe.onEnd(isCleanExit(end) ? undefined : `${end.text} ${lastLine}`.trim()),
       });

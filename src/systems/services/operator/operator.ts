@@ -23,6 +23,7 @@ import type { Host } from '../../../sim/world/host.ts';
 import type { World } from '../../../sim/world/world.ts';
 import type { KernelNode } from '../kernel-node.ts';
 import type { HostService, WorkloadRequests } from '../workload-requests.ts';
+import { compareStates, type StateGoal } from './compare-states.ts';
 import type { Failure, Workplace } from './procedure.ts';
 import { Procedure, poll } from './procedure.ts';
 
@@ -44,6 +45,7 @@ export class Operator {
   readonly #scenario: Scenario;
   readonly #names: HostNames;
   readonly #recorder: Recorder;
+  readonly #maskText: (text: string) => string;
   readonly #place: Workplace;
   readonly #members: Members;
   /** The first is under way. */
@@ -64,12 +66,14 @@ export class Operator {
     world: World<KernelNode>,
     requests: WorkloadRequests,
     recorder: Recorder,
+    maskText: (text: string) => string,
   ) {
     const { hosts, recoveryTicks = DEFAULT_RECOVERY_TICKS } = scenario;
     const heldHosts = new Set(hosts.flatMap(({ number }) => (isStandby(hosts, number) ? [number] : [])));
     this.#scenario = scenario;
     this.#names = names;
     this.#recorder = recorder;
+    this.#maskText = maskText;
     this.#members = requests.members;
     this.#place = { world, requests, heldHosts, maxWaitTicks: recoveryTicks };
   }
@@ -96,6 +100,12 @@ export class Operator {
     const job = { host, name, plan, steps: new Procedure(this.#place, host, plan) };
     if (!isSerialAction(name, plan)) runScript(this.#doQuickJob(job));
     else if (this.#serialJobs.push(job) === 1) runScript(this.#doSerialJobs());
+  }
+
+  /** Records what the members hold, if a service has a `state`. */
+  *recordStates(members: Members, goal: StateGoal): Script<void> {
+    const states = yield* compareStates(this.#place, this.#names.plans, members, goal, this.#maskText);
+    for (const [host, note] of states) this.#recordNote(host, note);
   }
 
   *#doQuickJob(job: Job): Script<void> {

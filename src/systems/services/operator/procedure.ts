@@ -1,5 +1,6 @@
 /** The steps of one action on one host. Each returns why it has failed, or undefined. */
 
+import { LIMITS } from '../../../base/lib/limits.ts';
 import type { Tick } from '../../../base/lib/numbers.ts';
 import type { Script } from '../../../base/lib/script.ts';
 import { sleep } from '../../../base/lib/script.ts';
@@ -9,6 +10,7 @@ import { isRunning } from '../../../sim/world/host.ts';
 import { hasLastingFault } from '../../../sim/world/host-controls.ts';
 import type { World } from '../../../sim/world/world.ts';
 import type { KernelNode } from '../kernel-node.ts';
+import type { Probe } from '../services-code.ts';
 import type { WorkloadRequests } from '../workload-requests.ts';
 
 export type Failure = string | undefined;
@@ -91,6 +93,26 @@ export class Procedure {
     return ready === undefined ? undefined : yield* poll(this.#place, () => this.#runCommand(ready));
   }
 
+  /** Runs a command that must ask no other host, and returns its standard output without the space at its end. */
+  *readOwnOutput(command: string): Script<{ readonly output: string; readonly failure: Failure }> {
+    let [bytes, misuse]: [string, Failure] = ['', undefined];
+    // The last request may have ended within a step of the workload's host.
+    yield* sleep(this.#place.requests, 1);
+    const failure = yield* this.#runCommand(command, {
+      onOutput: (more, isError) => {
+        if (bytes.length > LIMITS.response) misuse = 'its output is too long, so print a digest';
+        else if (!isError) bytes += more;
+      },
+      onRead: () => {
+        misuse = 'it asks another host, so let it ask localhost';
+      },
+    });
+    return {
+      output: bytes.replace(/(?<![ \t\r\n])[ \t\r\n]+$/, ''),
+      failure: failure ?? (misuse && `${command}: ${misuse}`),
+    };
+  }
+
   *stop(): Script<void> {
     const host = this.#host;
     this.#place.heldHosts.add(host.number);
@@ -110,16 +132,21 @@ export class Procedure {
     );
   }
 
-  *#runCommand(command: string): Script<Failure> {
+  *#runCommand(command: string, listener?: Pick<Probe, 'onOutput' | 'onRead'>): Script<Failure> {
     const host = this.#host;
     const { bootCount } = host;
     const hasPower = (): boolean => isRunning(host) && host.bootCount === bootCount;
     let end: { readonly failure: Failure } | undefined;
     let kill = (): void => {};
     this.#use((node, now) => {
-      kill = node.runCommand(now, command, (failure) => {
-        end = { failure: failure && `${command}: ${failure}` };
-      });
+      kill = node.runCommand(
+        now,
+        command,
+        (failure) => {
+          end = { failure: failure && `${command}: ${failure}` };
+        },
+        listener,
+      );
     });
     const { maxWaitTicks } = this.#place;
     yield* this.#waitUntil(() => end !== undefined || !hasPower(), maxWaitTicks);

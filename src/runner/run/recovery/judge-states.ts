@@ -1,0 +1,37 @@
+/** Adds the states of services to the checker `convergence`. */
+
+import type { RecoveredRun } from '../../../check/recovery/checkers.ts';
+import type { HostState } from '../../../check/recovery/states.ts';
+import { checkStates } from '../../../check/recovery/states.ts';
+import type { Judgement } from '../../../check/trace/witness.ts';
+import { undecided } from '../../../check/verdict.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { hostNumber } from '../../../sim/world/node-ids.ts';
+import { createWording } from '../create-wording.ts';
+
+/** Has an entry for each service with a `state`, even if none of its hosts runs. */
+export function groupStates(
+  { hosts }: Scenario,
+  states: readonly HostState[],
+): ReadonlyMap<string, readonly HostState[]> {
+  const getService = ({ event }: HostState): string | undefined =>
+    hosts[hostNumber(event.node, hosts.length) - 1]?.process?.service;
+  const services = hosts.flatMap(({ process }) => (process?.state === undefined ? [] : process.service));
+  return new Map(services.map((service) => [service, states.filter((one) => getService(one) === service)]));
+}
+
+export function addStates(reads: Judgement, { trace, began }: RecoveredRun, scenario: Scenario): Judgement {
+  const problem = scenario.baseline?.stateProblem;
+  const final = trace.states.filter(({ position }) => position > began.position);
+  const states =
+    problem === undefined
+      ? [...groupStates(scenario, final)].map(([service, own]) =>
+          checkStates(service, own, createWording(scenario)),
+        )
+      : [{ verdict: undecided(problem), seen: problem }];
+  const all = [reads, ...states];
+  const [failure, ...others] = all.filter(({ verdict }) => verdict.kind === 'broken');
+  if (failure !== undefined) return { ...failure, others };
+  const open = all.find(({ verdict }) => verdict.kind === 'undecided');
+  return open ?? { ...reads, seen: all.map(({ seen }) => seen).join(', and ') };
+}
