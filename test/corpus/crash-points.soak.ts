@@ -38,6 +38,8 @@ for (const [store, rows] of [
   ['pages', 'kill-all,crash-all'],
   ['merges', 'kill-all'],
   ['lengths', 'crash-all'],
+  ['chores', 'kill-all,action-compact'],
+  ['purges', 'action-purge'],
 ] as const)
   for (const bug of [...Object.keys(BUGS[store]), NO_BUG])
     needs(TRACER, 'cc').serial(`${store} with ${bug} gets the right verdict from five seeds`, (t) => {

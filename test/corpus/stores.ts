@@ -71,6 +71,8 @@ export const BUGS = {
     'lease-lasts-too-long': 'register',
     'revoked-value-cached': 'register',
   },
+  chores: { 'log-compacted-in-place': 'acknowledged-writes', 'members-saved-in-place': 'recovery' },
+  purges: { 'purge-skipped-at-start': 'convergence' },
 } as const;
 
 export type StoreName = keyof typeof BUGS;

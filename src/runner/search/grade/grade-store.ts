@@ -198,6 +198,12 @@ export class StoreGrading {
       rows.filter((row) => FIRST_ROWS.includes(row.situation.name) && isDue(row)),
       hasTime,
     );
+    // So does an action, which then gets its kill too.
+    for (const count of [0, 1])
+      await this.#runEach(
+        rows.filter((row) => row.situation.hasQuickAction && row.begunCount === count && isDue(row)),
+        hasTime,
+      );
     while (rows.some(isDue)) await this.#runEach(rows.filter(isDue), hasTime);
   }
 

@@ -51,6 +51,7 @@ export async function grade(
     options = {},
     baseline = {},
     runTrial = passTrial,
+    timers = { ticks: 600_000, points: [], hasEnded: false },
     earlier = [],
     readFinding,
     ...file
@@ -64,7 +65,7 @@ export async function grade(
     return { failures, grade: { ...PASSED, passed, ...rest } };
   };
   const grading = new StoreGrading(scenario, {
-    graders: [{ runRow, runTrial }],
+    graders: [{ runRow, runTrial, findTimers: async () => timers }],
     firstSeed: 1,
     budget: new Budget(0),
     fillsTable: true,
