@@ -10,6 +10,7 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { readFaultChange } from '../../sim/trace/fault-periods.ts';
 import { getHosting } from '../../systems/protocol/time-limit.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
+import { TracerError } from '../../systems/sandbox/tracer-error.ts';
 import { closeSimulation } from '../run/simulation.ts';
 import { DrivenCluster } from './driven-cluster.ts';
 import { runLoad } from './take-census.ts';
@@ -53,7 +54,7 @@ export function findTimers(scenario: Scenario): Timers {
       yield* sleep(cluster.queue, POLL_TICKS);
   }
   try {
-    const error = catchError(CustomProtocolError, () => cluster.play(idle()));
+    const error = catchError(TracerError, () => catchError(CustomProtocolError, () => cluster.play(idle())));
     return {
       ticks: cluster.now,
       points: [...points.values()].filter(({ waitTicks }) => waitTicks !== undefined),

@@ -22,6 +22,16 @@ test('a rename comes before a new call, and that before a second variant', (t) =
   t.is(choose([DONE]), undefined);
 });
 
+test('a new call comes before the second variant of a rename, and before another state of the disk', (t) => {
+  const points = [
+    point('rename a after b', { tried: ['metadata'] }),
+    point('rename a after c'),
+    point('create d after c'),
+  ];
+  t.deepEqual(choose(points, 'crash').names, ['create d after c']);
+  t.deepEqual(choose(points.slice(0, 2), 'crash').names, ['rename a after c']);
+});
+
 test('a rename keeps a second variant waiting until it is overdue', (t) => {
   const listAwaited = (more) => choose([DONE, VARIANT, point('rename a', more)]).names;
   t.deepEqual(listAwaited({ way: 'later' }), []);

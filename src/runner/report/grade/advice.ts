@@ -45,7 +45,7 @@ export function describeAdvice(grading: StoreGrading): readonly string[] {
   const { scenario, mixture, rows } = grading;
   const choice = chooseRounds(grading);
   if (choice === undefined)
-    return grading.cannotServe ? [] : ['There are no lines for CI, since no mixture of faults has passed.'];
+    return grading.cannotServe ? [] : ['There are no CI settings, since no mixture of faults has passed.'];
   const checker = getReadChecker(scenario);
   const promise = findPromise(scenario, checker);
   const isKept = listExpectations(grading, choice).some(

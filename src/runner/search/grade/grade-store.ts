@@ -21,7 +21,7 @@ import { chooseExpectations, chooseSurvived, listMixtures, listRowsWithin } from
 export const AIMED = 'aimed';
 /** Without a limit, these runs are made however slow the machine is. Three seeds begin with each of the likeliest faults. */
 const [MIN_MIXED_RUNS, MIN_AIMED_RUNS] = [3, 5];
-/** So many seeds make a short sweep, which confirms the lines for CI. */
+/** So many seeds make a short sweep, which confirms the CI settings. */
 export const CONFIRMING_RUNS = 8;
 /** The share of the remaining time that goes to more seeds. The rest goes to aimed runs. */
 const SEED_SHARE = 1 / 4;

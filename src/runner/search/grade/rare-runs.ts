@@ -83,10 +83,8 @@ export function planRareRun(
 }
 
 /** An action must not be blamed for what the crash does alone. */
-function mayCrash(kind: RareWork['kind'], rows: readonly Row[], limits: RoundLimits): boolean {
-  const { kinds, keepsMajority, groups } = limits;
+function mayCrash(kind: RareWork['kind'], rows: readonly Row[], { kinds }: RoundLimits): boolean {
   const isSpoiled = ({ situation: { name, isPromised }, isSpoiled }: Row): boolean =>
     isPromised && isSpoiled && [kind, `${kind}-all`].includes(name);
-  const hasVictim = groups.some(({ minority }) => minority > 0 || !keepsMajority);
-  return kinds.includes(kind) && hasVictim && !rows.some(isSpoiled);
+  return kinds.includes(kind) && !rows.some(isSpoiled);
 }

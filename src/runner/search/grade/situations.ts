@@ -30,7 +30,7 @@ export interface Situation {
   readonly takesMajority?: boolean;
   /** What takes its place if the store does not survive that row. */
   readonly fallback?: Situation;
-  /** No sweep has it, so it does not bear on the lines for CI. */
+  /** No sweep has it, so it does not bear on the CI settings. */
   readonly isBeyondRounds?: true;
   /** The name of a row that the store must survive, for this one to tell anything. */
   readonly after?: string;

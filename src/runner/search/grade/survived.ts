@@ -53,7 +53,7 @@ export function chooseSurvived(
     : undefined;
 }
 
-/** Returns the rows that try lines for CI, from the most demanding to the mildest. The first that is survived gives the lines. */
+/** Returns the rows that try CI settings, from the most demanding to the mildest. The first that is survived gives the settings. */
 export function listMixtures(rows: readonly Row[], limits: RoundLimits): readonly Situation[] {
   const [all, promised] = [chooseSurvived(rows, limits, 'all'), chooseSurvived(rows, limits, 'promised')];
   const canKeepMajority = !limits.keepsMajority && limits.groups.some(({ minority }) => minority > 0);

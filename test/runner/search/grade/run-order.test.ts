@@ -105,7 +105,7 @@ test('the rows share their crash points but not their tries, and name a rename t
   t.like(row['kill-all'], { runs: 5, crashPoints: { tried: ['write log'], untried: ['rename a to b'] } });
   t.regex(
     describeVerdict(report.stores[0]),
-    /was broken; however, a promised row did not finish testing the crash point `rename a to b`$/,
+    /was broken; however, a promised row did not finish testing the crash point `rename a to b`;/,
   );
   t.regex(remarks.join(), /not tried: `rename a to b`.*in the first start or in a shutdown/);
   t.notRegex(remarks.join(), /no compaction/);

@@ -1,0 +1,76 @@
+/** The runs around an action or a timer, on stores whose bugs no load reaches. */
+import { appendFileSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import test from 'ava';
+import { runInMacrotask } from '../../src/base/os/run-in-macrotask.ts';
+import { findTimers } from '../../src/runner/baseline/find-timers.ts';
+import { loadTestcase } from '../../src/runner/open/load.ts';
+import { dropSnapshots } from '../../src/runner/run/snapshots.ts';
+import { runGraded } from '../../src/runner/search/grade/graded-run.ts';
+import { temporaryFolder } from '../cli/application.ts';
+import { needs, TRACER } from '../needs.ts';
+import { writeScenario } from './stores.ts';
+
+function load(t, store, bug, edit = (text) => text, code = '') {
+  const file = writeScenario(store, realpathSync(temporaryFolder(t)), bug);
+  appendFileSync(join(dirname(file), 'store.mjs'), code);
+  writeFileSync(file, edit(readFileSync(file, 'utf8')));
+  const { build, buildWith, measureHere } = loadTestcase(file);
+  t.teardown(() => dropSnapshots(build(1)));
+  const play = (rare, crashPoints, keepsMajority = false) =>
+    runInMacrotask(() => {
+      measureHere();
+      const plan = { name: 'rare', attempt: 1, rare: { kind: 'kill', ...rare }, crashPoints };
+      const actions = rare.action ? [rare.action.name] : [];
+      return runGraded(buildWith(1, { kinds: ['kill'], actions, keepsMajority, plan }));
+    });
+  const idle = () =>
+    runInMacrotask(() => {
+      measureHere();
+      return findTimers(build(1));
+    });
+  return { play, idle };
+}
+
+const simulateNode = (text) => text.replace('command: node', 'file:').replace(/ *actions:.*\n/, '');
+const listNames = (points) => points.map(({ name }) => name);
+
+test.serial('a file that is saved in place once a minute is found, and then emptied by a kill', async (t) => {
+  const { play, idle } = load(t, 'chores', 'members-saved-in-place', simulateNode);
+  const { ticks, points, hasEnded } = await idle();
+  t.true(ticks > 600_000 && !hasEnded);
+  t.deepEqual([...new Set(points.map(({ file }) => file))], ['members']);
+  const { failures } = await play({ ticks: 60_000 }, points.slice(0, 1));
+  t.like(failures, [{ checker: 'recovery', breaksPromise: true }]);
+});
+
+for (const [title, code, isEnd] of [
+  ['a store that wakes often idles only briefly', 'setInterval(() => {}, 10)', false],
+  ['the idling ends with a server that dies', 'setTimeout(() => null.x, 20_000)', true],
+])
+  test.serial(title, async (t) => {
+    const { idle } = load(t, 'chores', 'no-bug', simulateNode, code);
+    const { ticks, hasEnded } = await idle();
+    t.true(ticks >= 20_000 && ticks < 30_000, `${ticks}`);
+    t.is(hasEnded, isEnd);
+  });
+
+needs(TRACER, 'curl').serial(
+  'a compaction has points of its own, and a kill there loses writes',
+  async (t) => {
+    const { play } = load(t, 'chores', 'log-compacted-in-place');
+    const work = { action: { name: 'compact', host: 1 }, ticks: 50 };
+    const { grade, failures } = await play(work, []);
+    t.deepEqual(failures, []);
+    t.true(listNames(grade.rare.points).includes('truncate log after write log'));
+    t.false(listNames(grade.rare.points).includes('write end of log after write end of log'));
+    t.like((await play(work, grade.rare.points.slice(0, 1))).failures, [{ checker: 'acknowledged-writes' }]);
+  },
+);
+
+needs(TRACER, 'curl').serial('only the host of an action is killed, after its last action', async (t) => {
+  const { play } = load(t, 'purges', 'purge-skipped-at-start');
+  const { grade, failures } = await play({ action: { name: 'purge', host: 2 }, ticks: 50 }, [], true);
+  t.like(failures, [{ checker: 'convergence' }]);
+  t.deepEqual([grade.hitHosts, grade.tested.faults], [[2], { 'kill of one host': 1 }]);
+});

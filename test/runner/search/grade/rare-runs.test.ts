@@ -1,0 +1,77 @@
+/** Which rows get crashes around an action or a timer. */
+
+import test from 'ava';
+import { describeVerdict } from '../../../../src/runner/report/grade/sentences.ts';
+import { createCrashPoint } from '../../../../src/sim/nemesis/tried-points.ts';
+import { toCall } from '../../../sim/nemesis/mock-cluster.ts';
+import { failure, grade, LOST } from './mock-grading.ts';
+
+const POINTS = ['truncate log after a', 'sync log after b'].map((name) => ({
+  ...createCrashPoint(toCall(name)),
+  waitTicks: 5,
+}));
+const ACTION = { action: { name: 'compact', host: 2 }, ticks: 30 };
+
+/** Each run for rare work tries one more point. `plans` gets the row, the allowed faults and the number of its points. */
+function mockRow(plans, more = () => ({})) {
+  return ({ name, choice: { kinds, plan } }) => {
+    const { rare, crashPoints } = plan;
+    if (!rare) return { action: ACTION };
+    plans.push(`${name} [${kinds}] ${crashPoints.length}`);
+    if (crashPoints.length === 0) return { rare: { points: POINTS }, ...more() };
+    const next = crashPoints.find(({ tried }) => tried.length === 0);
+    const tried = [rare.kind === 'kill' ? 'kill' : 'lost'];
+    return { rare: { kind: rare.kind, points: [...crashPoints, { ...next, tried, hasStoppedAll: true }] } };
+  };
+}
+
+async function gradeAction(swarm, { action = 'compact', results = {} } = {}) {
+  const plans: string[] = [];
+  const table = await grade(
+    { 'action-compact': mockRow(plans), ...results },
+    { swarm, service: `hosts: 3, actions: { compact: ${action} }` },
+  );
+  return { ...table, plans: plans.map((plan) => plan.replace('action-compact ', '')) };
+}
+
+test('an action gets one kill, and then each promised crash until every call is tried', async (t) => {
+  const { plans, remarks, row } = await gradeAction('faults: [kill, crash]');
+  t.deepEqual(plans, ['[kill] 0', '[kill] 2', '[kill] 2', '[crash] 2', '[crash] 2']);
+  t.true(remarks.includes('during the action compact, hosts are killed at 2 of 2 crash points'));
+  t.regex(remarks.join('\n'), /hosts lose power at 0 of 2 crash points;.*; 2 of 2 calls had a crash$/m);
+  t.deepEqual(row['action-compact'].crashPoints.calls, { tried: ['truncate log', 'sync log'], untried: [] });
+});
+
+test('an action gets no crash that the scenario does not promise', async (t) => {
+  t.deepEqual((await gradeAction('faults: [crash]')).plans, ['[crash] 0', '[crash] 2', '[crash] 2']);
+  t.deepEqual((await gradeAction('faults: [pause]')).plans, []);
+});
+
+test('an action that stops its server gets no crash', async (t) => {
+  t.deepEqual((await gradeAction('faults: [kill]', { action: '{ stopped: true }' })).plans, []);
+});
+
+test('an action is not blamed for what a power failure does alone', async (t) => {
+  const { plans } = await gradeAction('faults: [kill, crash]', { results: { 'crash-all': LOST } });
+  t.deepEqual(plans, ['[kill] 0', '[kill] 2', '[kill] 2']);
+});
+
+test('only promised rows crash at the points of timers, and the verdict gives the time', async (t) => {
+  const plans: string[] = [];
+  const table = await grade(
+    { 'kill-all': mockRow(plans), 'crash-all': mockRow(plans) },
+    { swarm: 'faults: [kill]', timers: { ticks: 16_400, points: POINTS, hasEnded: false } },
+  );
+  t.deepEqual(plans, ['kill-all [kill] 2', 'kill-all [kill] 2']);
+  t.regex(describeVerdict(table), /ran for 16 s without a restart, so slower timers were not tested$/);
+});
+
+test('a server that ends while it idles gets a run with checkers, and without faults', async (t) => {
+  const plans: string[] = [];
+  const { verdict, failures } = await grade(
+    { 'no-fault': mockRow(plans, () => ({ failures: [failure('no-panic')] })) },
+    { swarm: 'faults: [kill]', timers: { ticks: 90_000, points: [], hasEnded: true } },
+  );
+  t.deepEqual(plans, ['no-fault [] 0']);
+  t.like({ verdict, failures }, { verdict: 'failed', failures: [{ situation: 'no fault' }] });
+});
