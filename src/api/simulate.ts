@@ -65,6 +65,7 @@ const KNOWN_OPTIONS: Readonly<Record<keyof SimulateOptions, true>> = {
   services: true,
   clients: true,
   timeFrom: true,
+  date: true,
   blocking: true,
   network: true,
   heal: true,

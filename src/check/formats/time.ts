@@ -1,5 +1,6 @@
 /** Parses timestamps in history files: numbers and dates. Deterministic code may not use `Date`. */
 
+import { countDays } from '../../base/lib/calendar.ts';
 import type { Json } from '../../base/lib/json.ts';
 import type { EventTable } from '../history/event-table.ts';
 import { formatShortValue, HistoryError } from '../history/history-error.ts';
@@ -102,13 +103,13 @@ function parseDays(
 ): number | TimeProblem {
   const { date = '', first = '', second = '', third = '', separator } = parts;
   const [a, b, c] = [Number(first), Number(second), Number(third)];
-  if (first.length === 4) return countDaysSinceEpoch(a, b, c);
+  if (first.length === 4) return countDays(a, b, c);
   if (third.length !== 4 && third.length !== 2) return 'unknown form';
   // With a year of two digits, even the place of the year is open.
   yearLastDates.set(date, third.length === 2 || (separator !== '.' && a <= 12 && b <= 12 && a !== b));
   if (yearLastDates.size > 1 && [...yearLastDates.values()].includes(true)) return 'ambiguous date';
   const year = third.length === 2 ? 2000 + c : c;
-  return separator === '.' || a > 12 ? countDaysSinceEpoch(year, b, a) : countDaysSinceEpoch(year, a, b);
+  return separator === '.' || a > 12 ? countDays(year, b, a) : countDays(year, a, b);
 }
 
 /** Returns the offset from UTC of a zone such as `Z`, `+02`, `+0200` or `-05:30`. */
@@ -116,24 +117,4 @@ function parseZoneMinutes(zone: string): number {
   if (zone === 'Z') return 0;
   const minutes = Number(zone.slice(1, 3)) * 60 + Number(zone.slice(3).replace(':', ''));
   return zone.startsWith('-') ? -minutes : minutes;
-}
-
-/** Days from March 1 of year 0 to January 1, 1970. */
-const EPOCH_DAYS = 719_468;
-
-/** Returns the days since 1970. Counts Gregorian years from March, so that the leap day comes last. */
-function countDaysSinceEpoch(year: number, month: number, day: number): number {
-  const yearFromMarch = month > 2 ? year : year - 1;
-  const monthFromMarch = (month + 9) % 12;
-  // Starting in March, month lengths repeat as 31, 30, 31, 30, 31: 153 days per 5 months.
-  return (
-    365 * yearFromMarch +
-    Math.floor(yearFromMarch / 4) -
-    Math.floor(yearFromMarch / 100) +
-    Math.floor(yearFromMarch / 400) +
-    Math.floor((153 * monthFromMarch + 2) / 5) +
-    day -
-    1 -
-    EPOCH_DAYS
-  );
 }

@@ -1,4 +1,5 @@
 /** Splits values into the parts that may be generated, and names the place at which each is stored. */
+import { countDays } from '../../base/lib/calendar.ts';
 import type { Row } from '../../base/model/stored-data.ts';
 
 export type Token =
@@ -49,13 +50,6 @@ export function isSameValue(sent: string, stored: string | null): boolean {
 /** Returns the words that are too long to guess. */
 export function listLongWords(text: string): readonly string[] {
   return text.match(/[\w-]{8,}/g) ?? [];
-}
-
-/** Days since 1970. Source: Howard Hinnant, `days_from_civil`. */
-function countDays(year: number, month: number, day: number): number {
-  const years = month <= 2 ? year - 1 : year;
-  const leapDays = Math.floor(years / 4) - Math.floor(years / 100) + Math.floor(years / 400);
-  return years * 365 + leapDays + Math.floor((153 * ((month + 9) % 12) + 2) / 5) + day - 719_469;
 }
 
 /** Returns the parts of the name of a table or of a column's path. */

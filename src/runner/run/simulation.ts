@@ -4,6 +4,7 @@ import { aimsAtLeader, LeaderWatch } from '../../sim/clients/leader-watch.ts';
 import { RequestQueue } from '../../sim/clients/request-queue.ts';
 import type { ServingNode } from '../../sim/clients/serving-node.ts';
 import { findScripts, Interpreter, type Played } from '../../sim/nemesis/interpreter.ts';
+import { getEpochMs } from '../../sim/scenario/date.ts';
 import type { ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { findFirstFreeRequestId, isAtomicKind } from '../../sim/scenario/workload.ts';
@@ -95,6 +96,7 @@ function createHosting(
       world as World<ProtocolNode>,
       queue,
       observer,
+      getEpochMs(scenario.date),
     );
   }
   return runsServices(scenario)
@@ -107,7 +109,13 @@ function createHosting(
         recorder,
         options,
       )
-    : new ProtocolHosting(program as ProtocolProgram, onError, world as World<ProtocolNode>, queue);
+    : new ProtocolHosting(
+        program as ProtocolProgram,
+        onError,
+        world as World<ProtocolNode>,
+        queue,
+        getEpochMs(scenario.date),
+      );
 }
 
 export interface EndListeners {

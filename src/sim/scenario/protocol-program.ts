@@ -71,6 +71,8 @@ export function hasNodeProcesses(protocol: CustomProtocol | undefined): boolean 
 export interface NodeRuntime {
   /** The time on the host's clock, in ticks. */
   readonly now: number;
+  /** The wall-clock time at tick 0, in milliseconds since 1970. */
+  readonly epochMs: number;
   /** Returns a random integer in [0, below). Above 2^21, `below` times a 32-bit draw would not be exact. */
   random(below: number): number;
   /** Calls `callback` once after `after` ticks, and returns an ID for `stopTimer`. `name` appears in the trace. */

@@ -32,6 +32,8 @@ export interface Scenario {
   /** Whether the run also measures its costly facts. Not part of a scenario file. */
   readonly isExperiment?: true;
   readonly seed: number;
+  /** The day or time at which wall clocks start. `getEpochMs` has the default. */
+  readonly date?: string;
   /** Reseeds the run from some tick on, to explore what else could have happened. */
   readonly future?: Future;
   /** For services: all but the clients get other randomness, in the set-up too, and every clock is ahead. */

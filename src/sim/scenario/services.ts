@@ -121,8 +121,12 @@ interface ProcessFields {
   readonly service: string;
   /** Only set in a scenario with a `StartupPlan`. A client of the role `setup` ends before all is ready. */
   readonly role?: 'client' | 'setup';
+  /** Whether a set-up client that has succeeded runs again when its host restarts. */
+  readonly reruns?: boolean;
   /** Set by `race` for a client that runs the application in its own process. Not part of a scenario file. */
   readonly hostsApplication?: boolean;
+  /** The scenario's `date`. Only the plans from which code is loaded have it. */
+  readonly date?: string | undefined;
   /** The port to listen on, passed as the environment variable PORT. */
   readonly port?: number;
   readonly env?: Readonly<Record<string, string>>;

@@ -48,6 +48,7 @@ export interface ProgramOptions {
   readonly keepsFolder: boolean;
   /** A 32-bit seed for those of the program's random sources that can be controlled. */
   readonly seed: number;
+  readonly date?: string | undefined;
   /** Environment variables from the scenario. */
   readonly env: Readonly<Record<string, string>>;
 }

@@ -42,6 +42,7 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
   /** Programs by host, spawned ahead of the first boot so that they all load in parallel. */
   readonly #preparedPrograms = new Map<number, SteppedProgram>();
   readonly #onError: CustomProtocol['onError'];
+  readonly #date: Scenario['date'];
   readonly #hosts: Scenario['hosts'];
   readonly #names: HostNames;
   readonly #world: World<MaelstromNode>;
@@ -51,7 +52,7 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
   readonly #nodes = new Map<number, ProgramNode>();
 
   constructor(
-    { hosts }: Scenario,
+    { hosts, date }: Scenario,
     { file, runner, onError, env = {}, firstNode }: CustomProtocol,
     world: World<MaelstromNode>,
     options: { readonly queue: RequestQueue; readonly recorder: Recorder },
@@ -62,6 +63,7 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
       );
     this.#runner = runner;
     this.#env = env;
+    this.#date = date;
     this.#onError = onError;
     this.#hosts = hosts;
     this.#world = world;
@@ -138,7 +140,7 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
     const dice = new Dice(this.#world.random.openStream(`program/${name}/${bootCount}`));
     // `Dice` cannot draw 32 bits at once, so combine two 16-bit halves.
     const seed = dice.below(0x1_0000) * 0x1_0000 + dice.below(0x1_0000);
-    return this.#runner.start({ node: name, keepsFolder, seed, env: this.#env });
+    return this.#runner.start({ node: name, keepsFolder, seed, date: this.#date, env: this.#env });
   }
 
   /** Stops all programs. Called when the run is over, even after an error. */

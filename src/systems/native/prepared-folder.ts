@@ -49,7 +49,7 @@ export function getPreparedFolder(
   const dataFolders = findPaths(serverWords.slice(1)).filter(
     (path) => path.startsWith(`${project.workingFolder}/`) && attempt(() => lstatSync(path))?.isDirectory(),
   );
-  const key = JSON.stringify([words, project, modificationTimes, dataFolders, inputs]);
+  const key = JSON.stringify([words, project, modificationTimes, dataFolders, inputs, command.date]);
   const folder = preparedFolders.get(key) ?? new PreparedFolder(command, dataFolders, inputs);
   preparedFolders.set(key, folder);
   return folder;

@@ -16,6 +16,8 @@ export interface ProgramPlan {
   readonly errorFile: string;
   /** The 32-bit random seed. Only a program that runs under the tracer takes its random bytes from it. */
   readonly seed: number;
+  /** The scenario's `date`, which only the tracer applies. */
+  readonly date?: string | undefined;
   readonly limits: ProgramLimits;
   /** Whether its standard streams look like a terminal. */
   readonly hasTerminal?: boolean | undefined;

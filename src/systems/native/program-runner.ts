@@ -58,7 +58,7 @@ export class CommandRunner implements ProgramRunner {
     this.#logFolder = logFolder;
   }
 
-  start({ node, keepsFolder, seed, env }: ProgramOptions): SteppedProgram {
+  start({ node, keepsFolder, seed, date, env }: ProgramOptions): SteppedProgram {
     const nodeFolder = join(this.#runFolder, node);
     if (!keepsFolder) rmSync(nodeFolder, { recursive: true, force: true });
     mkdirSync(nodeFolder, { recursive: true });
@@ -74,6 +74,7 @@ export class CommandRunner implements ProgramRunner {
       environment: createEnvironment(seed, env),
       errorFile: logFile,
       seed,
+      date,
       limits: getDefaultLimits(),
     });
     this.#programs.push(program);

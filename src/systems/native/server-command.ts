@@ -17,6 +17,7 @@ interface CommandSettings {
   /** Whether a program in the project may be missing, since `prepare` or `files` can create it. */
   readonly mayBeBuilt: boolean;
   readonly limits: CommandPlan['limits'];
+  readonly date?: CommandPlan['date'];
   /** The command whose PATH this one shares, since both run on a host at the same time. */
   readonly beside?: ServerCommand | undefined;
   /** The service for whose code coverage the command counts. */
@@ -27,6 +28,7 @@ interface CommandSettings {
 export class ServerCommand {
   readonly words: readonly string[];
   readonly project: Project;
+  readonly date: CommandPlan['date'];
   readonly #limits: ProgramLimits;
   readonly #tracerPath: string;
   readonly #service: string | undefined;
@@ -42,7 +44,7 @@ export class ServerCommand {
     words: readonly string[],
     project: Project,
     tracerPath: string,
-    { mayBeBuilt, limits, beside, service }: CommandSettings,
+    { mayBeBuilt, limits, date, beside, service }: CommandSettings,
   ) {
     const [name = ''] = words;
     const program = name.includes('/') ? resolve(project.workingFolder, name) : name;
@@ -55,6 +57,7 @@ export class ServerCommand {
     };
     this.#shared = beside === undefined ? {} : beside.#shared;
     this.#service = service;
+    this.date = date;
     this.words = words;
     this.project = project;
     this.#tracerPath = tracerPath;
@@ -87,6 +90,7 @@ export class ServerCommand {
       environment,
       errorFile: options.errorFile ?? folder.errorFile,
       seed: options.seed,
+      date: this.date,
       limits: { ...this.#limits, outputBytes: options.outputBytes ?? this.#limits.outputBytes },
       hasTerminal: options.hasTerminal,
       coverage: startCoverage(this.#service, project, folder.path),

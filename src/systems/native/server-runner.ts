@@ -33,7 +33,7 @@ export class ServerRunner {
    * @throws ProgramError if there is no such program or folder, or no tracer for this machine
    */
   constructor(plan: CommandPlan, scenarioFolder: string) {
-    const { command, prepare, cwd = '.', files = {}, env = {}, limits } = plan;
+    const { command, prepare, cwd = '.', files = {}, env = {}, limits, date } = plan;
     const tracer = lookUpTracer();
     if (tracer.kind === 'missing')
       throw new ProgramError(
@@ -50,9 +50,9 @@ export class ServerRunner {
     const mayBeBuilt = prepare !== undefined || Object.keys(files).length > 0;
     this.#files = files;
     this.#createCommand = (line, beside) =>
-      new ServerCommand(line, project, tracer.path, { mayBeBuilt, limits, beside });
+      new ServerCommand(line, project, tracer.path, { mayBeBuilt, limits, date, beside });
     const service = plan.role === undefined ? plan.service : undefined;
-    this.#command = new ServerCommand(words, project, tracer.path, { mayBeBuilt, limits, service });
+    this.#command = new ServerCommand(words, project, tracer.path, { mayBeBuilt, limits, date, service });
     for (const line of Object.values(plan.actions ?? {}).flatMap(listCommands))
       if (!/^\S*\$\{/.test(line)) this.checkCommand(line);
     this.#preparedFolder =

@@ -1,11 +1,10 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { readlinkSync } from 'node:fs';
 import { must } from '../../base/lib/assert.ts';
+import { getEpochMs } from '../../sim/scenario/date.ts';
 import type { NetworkedPlan, ProgramPlan } from './program-plan.ts';
 import { TracerPipes } from './tracer-pipes.ts';
 
-/** The wall-clock time that programs see at the start of a run: 2020-01-01, in nanoseconds since 1970. */
-const START_TIME_NS = '1577836800000000000';
 /** Every request to a tracer process carries a virtual time, which the fork server ignores. */
 const NO_TIME = 0;
 /** Sent in place of that time. Must match `tracer/main.c`. */
@@ -41,7 +40,7 @@ class TracerSpawner {
       folder,
       errorFile,
       seed,
-      START_TIME_NS,
+      BigInt(getEpochMs(plan.date)) * 1_000_000n,
       limits.memoryBytes,
       limits.outputBytes,
       limits.stepMs * 1e6, // in nanoseconds

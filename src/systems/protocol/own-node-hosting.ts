@@ -24,8 +24,9 @@ export class OwnNodeHosting extends ProtocolHosting {
     world: World<ProtocolNode>,
     requests: RequestQueue,
     observer: OwnNodePort,
+    epochMs: number,
   ) {
-    super(protocol.program, undefined, world, requests);
+    super(protocol.program, undefined, world, requests, epochMs);
     this.#protocol = protocol;
     this.observer = observer;
   }

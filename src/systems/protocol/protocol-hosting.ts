@@ -21,6 +21,7 @@ export class ProtocolHosting implements Hosting<ProtocolNode>, WatchedHosting {
   readonly progress: Progress = { steps: 0, host: 0, now: 0 };
   readonly #program: ProtocolProgram & Partial<ProgramRun>;
   readonly #onError: CustomProtocol['onError'];
+  readonly #epochMs: number;
   readonly #world: World<ProtocolNode>;
 
   constructor(
@@ -28,7 +29,9 @@ export class ProtocolHosting implements Hosting<ProtocolNode>, WatchedHosting {
     onError: CustomProtocol['onError'],
     world: World<ProtocolNode>,
     requests: RequestQueue,
+    epochMs: number,
   ) {
+    this.#epochMs = epochMs;
     this.#program = program.openRun ? { ...program, ...program.openRun() } : program;
     this.#onError = onError;
     this.#world = world;
@@ -55,6 +58,7 @@ export class ProtocolHosting implements Hosting<ProtocolNode>, WatchedHosting {
     const options = {
       host,
       recovered,
+      epochMs: this.#epochMs,
       readClock: () => host.clock.read(this.#world.now),
       hostNumbers: hosts.map(({ number }) => number),
       getNodeId: (otherHost: number) => this.#world.host(otherHost).nodeId,

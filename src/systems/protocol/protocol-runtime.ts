@@ -25,6 +25,7 @@ export interface ProtocolNodeOptions {
   /** What the node read from its disk on startup. */
   readonly recovered: Recovery;
   readonly readClock: () => Tick;
+  readonly epochMs: number;
   readonly dice: Dice;
   readonly effects: HostEffects;
   readonly requests: Pick<RequestQueue, 'reply' | 'replyKeys'>;
@@ -51,6 +52,7 @@ const MAX_RANDOM = 0x20_0000;
 export class ProtocolRuntime implements NodeRuntime {
   /** The host's local time in the current or last step. */
   now: Tick;
+  readonly epochMs: number;
   /** Whether the node is executing a step. Side effects at any other time throw. */
   isStepping = false;
   /** Whether an observer is calling the node between its steps. Its output is then discarded. */
@@ -76,6 +78,7 @@ export class ProtocolRuntime implements NodeRuntime {
   constructor(options: ProtocolNodeOptions, now: Tick) {
     this.#options = options;
     this.now = now;
+    this.epochMs = options.epochMs;
     this.#nextEntryIndex = options.recovered.nextIndex;
     this.#members = new Map([[options.host.number, options.host.nodeId]]);
   }

@@ -40,14 +40,17 @@ export function prepareDatabase(database: DatabaseCommand): CommandPlan {
 }
 
 /** Hashes all that `prepare` can see. That excludes the user's project, of which it gets only the init files. */
-function computeKey({ prepare, files, initFiles, programs }: DatabaseCommand, tracerPath: string): string {
+function computeKey(
+  { prepare, files, initFiles, programs, date }: DatabaseCommand,
+  tracerPath: string,
+): string {
   const condaRecords = programs.map((path) => join(dirname(path), '../conda-meta/history'));
   const installed = [...programs, ...PACKAGE_RECORDS, ...condaRecords].map((path) => {
     const status = statSync(path, { throwIfNoEntry: false });
     return [path, status?.size, status?.mtimeMs];
   });
   return createHash('sha256')
-    .update(JSON.stringify([version, prepare, files, initFiles, installed]))
+    .update(JSON.stringify([version, prepare, files, initFiles, installed, date]))
     .update(readFileSync(tracerPath))
     .digest('hex');
 }
@@ -62,7 +65,7 @@ function createFolder(key: string, database: DatabaseCommand, tracerPath: string
 }
 
 function runPrepare(
-  { prepare, files, initFiles, limits }: DatabaseCommand,
+  { prepare, files, initFiles, limits, date }: DatabaseCommand,
   tracerPath: string,
   result: string,
 ): void {
@@ -77,6 +80,7 @@ function runPrepare(
     const command = new ServerCommand(splitCommand(prepare), project, tracerPath, {
       mayBeBuilt: false,
       limits,
+      date,
     });
     const prepared = new PreparedFolder(command, [], { files }).fill();
     mkdirSync(result);

@@ -18,9 +18,11 @@ export { SETTING_NAMES };
  */
 export function readScenarioFile(text: string, fileName: string): ParsedTestcase {
   const scenarioFile = parseScenario(text, fileName);
-  const { seed, protocol } = scenarioFile;
+  const { seed, protocol, date } = scenarioFile;
   const plans = new Map(
-    planSavedServices(scenarioFile).flatMap(({ process }) => (process ? [[process.service, process]] : [])),
+    planSavedServices(scenarioFile).flatMap(({ process }) =>
+      process ? [[process.service, { ...process, ...(date && { date }) }]] : [],
+    ),
   );
   return {
     ...(plans.size === 0 ? {} : { services: [...plans.values()] }),

@@ -10,7 +10,7 @@ export const USERNAME = /^(?:user_?name|login|identifier|identity|handle|nick_?n
 /** The later ones are for an application that allows only short passwords, or no signs. */
 export const PASSWORDS = ['Qv7#kestrel@42', 'Qv7#kes@4', 'Qv7kestrel42'] as const;
 
-/** The simulated clock starts on 2020-01-01. */
+/** By default the simulated clock starts on 2020-01-01. */
 const DATES: readonly (readonly [RegExp, string])[] = [
   [/birth|born|dob/, '1990-01-01'],
   [/end|until|\bto\b|out|expir|due/, '2020-02-05'],

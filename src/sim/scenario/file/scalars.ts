@@ -1,5 +1,6 @@
 /** Schemas for the scalar values in scenario files: numbers, times, ratios, strings and keywords. */
 
+import { parseIsoTime } from '../../../base/lib/calendar.ts';
 import { joinWithOr } from '../../../base/lib/words.ts';
 import type { Level } from '../../../base/model/operation.ts';
 import { ALLOWED_SHARES, parseRate, parseShare } from './exact-ratio.ts';
@@ -34,6 +35,21 @@ export const tick = integer(0, MAX_TICK, 'ticks');
 export const duration = integer(1, MAX_TICK, 'ticks');
 /** A duration that may be zero. */
 export const durationOrZero = integer(0, MAX_TICK, 'ticks');
+
+/**
+ * The tracer cuts deadlines off in 2069, and `check/races` takes numbers for timestamps only from 2017 to 2065.
+ * The limits leave room for the run and its clock faults.
+ */
+export const date = scalar<string>(
+  (input) =>
+    typeof input === 'string' && input >= '2018' && input < '2061' && parseIsoTime(input) > 0
+      ? input
+      : undefined,
+  {
+    allowed: 'a day or time in the years 2018 to 2060, such as 2026-06-01 or 2026-06-01T12:30:00Z',
+    json: { type: 'string' },
+  },
+);
 
 /** The ID of an act (a scheduled step), a network fault or a request. */
 export const actNumber = integer(0, MAX_ACT_NUMBER);

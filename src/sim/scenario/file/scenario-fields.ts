@@ -14,7 +14,7 @@ import { maelstromField } from './maelstrom-fields.ts';
 import { networkField } from './network-fields.ts';
 import { raceField } from './race-fields.ts';
 import { responsesField } from './route-fields.ts';
-import { boolean, duration, durationOrZero, integer, matching, oneOf, text, tick } from './scalars.ts';
+import { boolean, date, duration, durationOrZero, integer, matching, oneOf, text, tick } from './scalars.ts';
 import { listOf, objectOf, optional, required, valueOrObject } from './schema-builders.ts';
 import { clientsField, envField, pathOrCommand, servicesField } from './service-fields.ts';
 import { swarmField } from './swarm-fields.ts';
@@ -84,6 +84,7 @@ export function createScenarioSchema(
       oneOf(['ready', 'start']),
       'what ticks count from; with after, by default the moment when all services are ready',
     ),
+    date: optional(date, 'when wall clocks start; 2020-01-01 by default'),
     race: optional(raceField, 'search the flow of the clients for races, as the command race does'),
     blocking: optional(
       listOf(text(1, 1000), 'a list of texts'),

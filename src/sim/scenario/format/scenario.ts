@@ -48,6 +48,7 @@ export function toFileFields(scenario: Scenario, style: FileStyle): Fields {
     grading,
     checkState: scenario.checksState,
     seed,
+    date: scenario.date,
     profile,
     settings: Object.keys(settings).length === 0 ? undefined : { ...settings },
     ...toProtocolField(scenario),
@@ -146,12 +147,12 @@ function toServicesSections({ hosts }: Scenario): Fields {
   const clients: Record<string, Fields> = {};
   for (const { process, startTick: start } of hosts) {
     if (process === undefined || process.use === 'workload') continue;
-    const { service, role, templates, ...fields } = process;
+    const { service, role, reruns, templates, ...fields } = process;
     const count = hosts.filter((host) => host.process?.service === service).length;
     (role === undefined ? services : clients)[service] = {
       ...fields,
       ...templates,
-      ...(role === 'setup' && { setup: true }),
+      ...(role === 'setup' && { setup: reruns ? 'rerun' : true }),
       ...(count > 1 && { hosts: count }),
       ...(start > 0 && { start }),
     };

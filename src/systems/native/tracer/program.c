@@ -170,6 +170,7 @@ static char **apply_start_request(char *request, size_t size) {
   memcpy(command, fields + command_index, (field_count - command_index) * sizeof *command);
   seed_randomness(strtoull(fields[SEED], NULL, 10));
   create_clock(strtoll(fields[EPOCH], NULL, 10));
+  date_shift = virtual_clock->epoch / SECOND - START_SECONDS;
   limits.memory = strtoull(fields[MEMORY_LIMIT], NULL, 10);
   limits.output = strtoull(fields[OUTPUT_LIMIT], NULL, 10);
   limits.step_time = strtoll(fields[STEP_LIMIT], NULL, 10);

@@ -5,7 +5,6 @@ import { DiskReporter } from '../../../sim/kernel/disk/disk-reporter.ts';
 import { PageCache } from '../../../sim/kernel/disk/page-cache.ts';
 import type { Kernel } from '../../../sim/kernel/kernel.ts';
 import { listLines } from '../../native/origins/choose-frames.ts';
-import { EPOCH_MS } from '../../sandbox/globals/define-date.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
 import { isMessage, locateWrite, NodeCrashPoints } from './crash-points.ts';
 import type { Edit, FileChange, Place } from './file-change.ts';
@@ -53,10 +52,10 @@ export class HostFiles {
   }
 
   constructor(process: ServiceProcess) {
-    const { kernel, serviceFolder } = process;
+    const { kernel } = process;
     this.#process = process;
     this.#kernel = kernel;
-    this.tree = createInitialFiles(serviceFolder, (byteCount) => this.#checkLimits(byteCount, 0));
+    this.tree = createInitialFiles(process, (byteCount) => this.#checkLimits(byteCount, 0));
     for (const change of readChanges(kernel.disk.saved)) this.#apply(change);
     const observer = kernel.observer?.disks;
     const shorten = (path: string): string => path.replace(`${WORKING_DIRECTORY}/`, '');
@@ -215,7 +214,7 @@ export class HostFiles {
   /** Returns false if the process is halted. */
   #change(inode: InodeId, edit: Edit): boolean {
     if (!this.#points.checkRunning()) return false;
-    const change = { number: this.#nextNumber, time: EPOCH_MS + this.#kernel.wallTime, inode, ...edit };
+    const change = { number: this.#nextNumber, time: this.#process.wallClock, inode, ...edit };
     this.#apply(change);
     this.cache.add(change);
     if (change.kind === 'write') {

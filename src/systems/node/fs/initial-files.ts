@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import { EPOCH_MS } from '../../sandbox/globals/define-date.ts';
+import type { ServiceProcess } from '../process/service-process.ts';
 import { FileTree } from './file-tree.ts';
 import { Folder } from './folder.ts';
 import type { ServiceFolder } from './service-folder.ts';
@@ -14,8 +14,8 @@ const FILE_MODE = 0o644;
 const FOLDER_MODE = 0o755;
 
 /** Returns the files of a host with a blank disk: its project, its packages and `/tmp`, dated at the run's start. */
-export function createInitialFiles(serviceFolder: ServiceFolder | undefined, checkSize: CheckSize): FileTree {
-  const tree = new FileTree(new Folder('/', FOLDER_MODE, EPOCH_MS));
+export function createInitialFiles({ serviceFolder, loop }: ServiceProcess, checkSize: CheckSize): FileTree {
+  const tree = new FileTree(new Folder('/', FOLDER_MODE, loop.node.epochMs));
   mirror(tree, addFolders(tree, WORKING_DIRECTORY), serviceFolder, checkSize);
   // Programs see their real folder in `__dirname`, and may create files next to it.
   for (const path of ['/tmp', posix.dirname(serviceFolder?.path ?? WORKING_DIRECTORY)])
@@ -31,7 +31,7 @@ function addFolders(tree: FileTree, path: string): Folder {
   const parent = addFolders(tree, posix.dirname(path));
   const existing = parent.get(posix.basename(path));
   if (existing instanceof Folder) return existing;
-  const folder = new Folder(path, FOLDER_MODE, EPOCH_MS);
+  const folder = new Folder(path, FOLDER_MODE, tree.root.createdAt);
   tree.insert(parent, posix.basename(path), folder);
   return folder;
 }
@@ -45,11 +45,14 @@ function mirror(
   path = '',
 ): void {
   if (source === undefined) return;
+  const { createdAt } = tree.root;
   folder.load = () => {
     for (const { name, isFolder } of source.list(path)) {
       const id = `${folder.id}/${name}`;
       const innerPath = posix.join(path, name);
-      const node = isFolder ? new Folder(id, FOLDER_MODE, EPOCH_MS) : new StoredFile(id, FILE_MODE, EPOCH_MS);
+      const node = isFolder
+        ? new Folder(id, FOLDER_MODE, createdAt)
+        : new StoredFile(id, FILE_MODE, createdAt);
       if (node instanceof Folder) mirror(tree, node, source, checkSize, innerPath);
       else node.load = () => source.read(innerPath, checkSize);
       tree.insert(folder, name, node);

@@ -1,12 +1,12 @@
-import { EPOCH_MS } from '../../sandbox/globals/define-date.ts';
 import type { ServiceProcess } from './service-process.ts';
 
 /** Creates `perf_hooks`. `performance.now()` follows the host's virtual clock, and the rest are stubs. */
 export function createPerfHooks(process: ServiceProcess): object {
   const noop = (): void => {};
+  const timeOrigin = process.loop.node.epochMs;
   const performance = {
     now: () => process.now,
-    timeOrigin: EPOCH_MS,
+    timeOrigin,
     mark: noop,
     measure: noop,
     clearMarks: noop,
@@ -17,7 +17,7 @@ export function createPerfHooks(process: ServiceProcess): object {
     getEntriesByType: () => [],
     timerify: (callback: unknown) => callback,
     eventLoopUtilization: () => ({ idle: 0, active: 0, utilization: 0 }),
-    toJSON: () => ({ timeOrigin: EPOCH_MS }),
+    toJSON: () => ({ timeOrigin }),
   };
   const histogram = {
     enable: noop,

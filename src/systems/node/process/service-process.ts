@@ -5,12 +5,12 @@ import { missing, must } from '../../../base/lib/assert.ts';
 import type { Kernel } from '../../../sim/kernel/kernel.ts';
 import type { KernelProcess } from '../../../sim/kernel/process.ts';
 import { FATAL_SIGNALS } from '../../../sim/kernel/program.ts';
+import { getEpochMs } from '../../../sim/scenario/date.ts';
 import type { ProcessPlan } from '../../../sim/scenario/services.ts';
 import type { CommonNote } from '../../../sim/trace/kinds.ts';
 import { AssertionLog } from '../../sandbox/assertion-log.ts';
 import { CustomProtocolError } from '../../sandbox/custom-protocol-error.ts';
 import { addErrorDetail } from '../../sandbox/error-context.ts';
-import { EPOCH_MS } from '../../sandbox/globals/define-date.ts';
 import { EventLoop } from '../../sandbox/globals/event-loop.ts';
 import { Handle } from '../../sandbox/globals/timers.ts';
 import { WORKING_DIRECTORY } from '../fs/initial-files.ts';
@@ -106,6 +106,7 @@ export class ServiceProcess {
     this.kernelProcess = kernelProcess;
     this.plan = kernel.plan;
     this.loop.node = {
+      epochMs: getEpochMs(this.plan.date),
       get now(): number {
         return kernel.wallTime;
       },
@@ -129,7 +130,7 @@ export class ServiceProcess {
 
   /** The host's wall-clock time, in milliseconds since 1970. */
   get wallClock(): number {
-    return EPOCH_MS + this.kernel.wallTime;
+    return this.loop.node.epochMs + this.kernel.wallTime;
   }
 
   /** Whether a step of this process is executing. */

@@ -4,7 +4,7 @@ import { defineAbort } from './define-abort.ts';
 import { defineAssertions } from './define-assertions.ts';
 import { defineConsole } from './define-console.ts';
 import { defineCrypto, defineRandomModule, randomFraction } from './define-crypto.ts';
-import { defineDate, EPOCH_MS } from './define-date.ts';
+import { defineDate } from './define-date.ts';
 import { defineException } from './define-exception.ts';
 import { defineProcess } from './define-process.ts';
 import { definePromise } from './define-promise.ts';
@@ -46,7 +46,12 @@ export function createGlobals(loop: EventLoop, realm: Realm): SimulatedEnvironme
   const timerPromises = defineTimerPromises(realm, promiseClass, timers);
   const crypto = defineCrypto(loop);
   const now = (): number => STARTUP_MS + loop.node.now;
-  const performance = { now, timeOrigin: EPOCH_MS - STARTUP_MS };
+  const performance = {
+    now,
+    get timeOrigin(): number {
+      return loop.node.epochMs - STARTUP_MS;
+    },
+  };
   const dateClass = defineDate(loop, realm);
   const DOMException = defineException(realm);
   const eventClasses = defineEventTarget(loop);

@@ -3,9 +3,6 @@ import type { Realm } from './realm.ts';
 
 type DateInstance = InstanceType<DateConstructor>;
 
-/** 2020-01-01T00:00:00Z: the time at which every run starts. */
-export const EPOCH_MS = 1_577_836_800_000;
-
 /** The date components that have both local and UTC accessors, such as `getHours` and `getUTCHours`. */
 const DATE_PARTS = ['Date', 'Day', 'FullYear', 'Hours', 'Milliseconds', 'Minutes', 'Month', 'Seconds'];
 /** Matches dates that parse the same in every time zone: those with a zone, and ISO dates without a time. */
@@ -14,7 +11,7 @@ const ZONE_INDEPENDENT_DATE =
 
 /** Creates the `Date` of simulated programs, which reads the node's virtual clock. Its time zone is UTC. */
 export function defineDate(loop: EventLoop, realm: Realm): DateConstructor {
-  const now = (): number => EPOCH_MS + loop.node.now;
+  const now = (): number => loop.node.epochMs + loop.node.now;
   const parse = (text: string): number => {
     if (ZONE_INDEPENDENT_DATE.test(text)) return realm.Date.parse(text);
     // The real parser would assume the machine's time zone, so name UTC explicitly.

@@ -1,3 +1,4 @@
+import { getEpochMs } from '../../../sim/scenario/date.ts';
 import type { NodeRuntime } from '../../../sim/scenario/protocol-program.ts';
 import { CustomProtocolError } from '../custom-protocol-error.ts';
 import { JobQueue } from './job-queue.ts';
@@ -5,6 +6,7 @@ import { JobQueue } from './job-queue.ts';
 /** A placeholder node, used while a protocol is loaded only to read its exports. */
 const NO_NODE: NodeRuntime = {
   now: 0,
+  epochMs: getEpochMs(),
   random: () => 0,
   startTimer: () => 0,
   stopTimer: () => {},

@@ -172,13 +172,14 @@ function loadClient(plan: WorkloadHostPlan, api: CommandApi, commands: CommandRu
 
 /** The command by which the workload's host gets its files and its PATH. */
 export function toClientPlan(
-  { service, env }: WorkloadHostPlan,
+  { service, env, date }: WorkloadHostPlan,
   { shell, put, cwd, prepare }: CommandApi,
 ): CommandPlan {
   return {
     service,
     command: shell ?? put.send,
     ...(env && { env }),
+    ...(date && { date }),
     ...(cwd && { cwd }),
     ...(prepare && { prepare }),
   };

@@ -59,6 +59,13 @@ test('clock and randomness are those of the node and the seed', (t) => {
   );
 });
 
+test("the clock starts at the scenario's date", (t) => {
+  const protocol =
+    'console.log(Date.now(), performance.timeOrigin + performance.now()); export default () => ({});';
+  const { said } = runFiles(t, { 'protocol.ts': protocol }, { date: '2026-06-01' });
+  t.is(said[0], '0 n1 1780272000000 1780272000000');
+});
+
 test('what a file changes of the world around it, other nodes do not see', (t) => {
   const { said } = runFiles(
     t,

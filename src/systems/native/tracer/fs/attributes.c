@@ -59,6 +59,7 @@ enum action emulate_utimes(struct thread *thread) {
   if (!read_modification_time(thread, call.a3, &times[1])) return finish_call(thread, -EFAULT);
   const nanoseconds now = read_clock(CLOCK_REALTIME);
   if (times[1].tv_nsec == UTIME_NOW) times[1] = (struct timespec){ now / SECOND, now % SECOND };
+  times[1].tv_sec -= date_shift;
   set_pending_time();
   return finish_call(thread, to_result(utimensat(AT_FDCWD, place.real, times, AT_SYMLINK_NOFOLLOW)));
 }

@@ -19,8 +19,10 @@
 /** The user that a server sees itself as. Must match /etc/passwd in ../../host-folder.ts. */
 enum { VIRTUAL_USER_ID = 1000 };
 
-/** The time of a file that no program has changed: 2020-01-01, when each run starts. */
+/** The time of a file that no program has changed: 2020-01-01, plus `date_shift` for the program. */
 enum { START_SECONDS = 1577836800 };
+/** Seconds from then to the run's date. Real files get their times without it, or `has_virtual_time` would fail. */
+extern time_t date_shift;
 
 /** The part of a file that a call writes or syncs. A sync with the size 0 covers all of it. */
 struct file_range {

@@ -9,6 +9,8 @@
 enum { DISK_BLOCKS = 1 << 24, DAY_SECONDS = 86400 };
 enum { DISK_DEVICE = 1, MEMORY_DEVICE = 3 };
 
+time_t date_shift;
+
 /** @param real where the file is on the machine, or a text such as `pipe:[1]` */
 enum lifetime get_lifetime(const char *real) {
   const char *path = skip_folder(real, host_folder);
@@ -27,11 +29,13 @@ bool shows_original_time(const char *path) {
   return extension != NULL && strcmp(extension, ".py") == 0;
 }
 
-/** Whether a file's real modification time is one that the program may see. */
-static bool keeps_time(const struct place *place, const struct stat *status) {
-  if (!S_ISREG(status->st_mode) && !S_ISDIR(status->st_mode) && !S_ISLNK(status->st_mode)) return false;
+/** Returns the modification time that the program sees. */
+static struct timespec get_shown_time(const struct place *place, const struct stat *status) {
+  const struct timespec start = { START_SECONDS + date_shift, 0 }, real = status->st_mtim;
+  if (!S_ISREG(status->st_mode) && !S_ISDIR(status->st_mode) && !S_ISLNK(status->st_mode)) return start;
   const bool is_own = skip_folder(place->path, host_folder) != NULL && !(status->st_mode & get_unchanged_bit(status->st_mode));
-  return is_own ? has_virtual_time(status) : shows_original_time(place->path);
+  if (!is_own) return shows_original_time(place->path) ? real : start;
+  return has_virtual_time(status) ? (struct timespec){ real.tv_sec + date_shift, real.tv_nsec } : start;
 }
 
 /** Sets `path` to where the file is on the machine. `real` may pass through a placeholder, and then the file is not private. */
@@ -59,8 +63,7 @@ static int get_status(struct thread *thread, int folder, uint64_t address, int f
     if ((follows ? stat : lstat)(place.real, status) != 0) return -errno;
     if (!is_installed(place.path)) find_original(&place, follows);
   }
-  if (!keeps_time(&place, status)) status->st_mtim = (struct timespec){ START_SECONDS, 0 };
-  status->st_atim = status->st_ctim = status->st_mtim;
+  status->st_atim = status->st_ctim = status->st_mtim = get_shown_time(&place, status);
   if (S_ISDIR(status->st_mode)) status->st_size = BLOCK_BYTES, status->st_nlink = 1;
   else if (status->st_nlink > 0 && skip_folder(place.path, host_folder) != NULL && is_kept(status)) status->st_nlink -= 1;
   show_as_terminal(status);

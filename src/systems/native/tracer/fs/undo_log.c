@@ -29,7 +29,7 @@ bool keep_inode(const char *real, struct stat *status) {
 }
 
 static void set_time(const char *real, nanoseconds time) {
-  const struct timespec times[2] = { { 0, UTIME_OMIT }, { time / SECOND, time % SECOND } };
+  const struct timespec times[2] = { { 0, UTIME_OMIT }, { time / SECOND - date_shift, time % SECOND } };
   utimensat(AT_FDCWD, real, times, AT_SYMLINK_NOFOLLOW);
 }
 
