@@ -52,3 +52,10 @@ test("only a finding of an earlier release leaves Python's output buffered, also
     '',
   ]);
 });
+
+test('only a finding of an earlier release runs a set-up client again, also when it is saved again', (t) => {
+  const save = (text) => formatScenario(buildScenario(parseScenario(text, 'x.yaml'), 1));
+  const text = 'services: { db: { file: db.js } }\nclients: { seed: { file: seed.js, setup: true } }\n';
+  const getValue = (rest) => parseScenario(save(save(text + rest)), 'x.yaml').clients?.seed?.setup;
+  t.deepEqual(['', 'savedBy: 0.10.0'].map(getValue), [true, 'rerun']);
+});

@@ -70,6 +70,31 @@ clients:
   );
 });
 
+for (const [faults, setup, runCount] of [
+  ['{ at: 10, crash: all, until: 20 }, { at: 30, crash: all, until: 40 }', true, 1],
+  ['{ at: 10, restart: seed1 }, { at: 30, restart: seed1, disk: lost }', true, 1],
+  ['{ at: 10, crash: seed1, until: 20 }', 'rerun', 2],
+] as const)
+  test(`a client with setup: ${setup} runs ${runCount} times under ${faults}`, async (t) => {
+    const { log, seen } = await runProject(
+      t,
+      `services: { ${APP} }\nclients: { seed: { file: user.mjs, setup: ${setup} } }\nfaults: [${faults}]\nend: 1000`,
+      FILES,
+    );
+    t.is(log.filter((line) => line === 'seed1 prints ok').length, runCount);
+    t.regex(seen, new RegExp(`^${runCount} clients? exited with status 0`));
+  });
+
+test('a set-up client that a fault has cut short runs again', async (t) => {
+  const { log } = await runProject(
+    t,
+    `services: { ${APP} }\nclients: { seed: { file: migrate.js, setup: true } }
+timeFrom: start\nfaults: [{ at: 400, restart: seed1 }]\nend: 1000`,
+    FILES,
+  );
+  t.true(log.includes('seed1 prints migrated'));
+});
+
 test('faults count from the moment when all is ready, unless timeFrom says start', async (t) => {
   const scenario = `services: { ${APP} }\nclients: { user: { file: worker.js, after: app } }
 faults: [{ at: 400, crash: app1 }]\nend: 1000`;

@@ -27,11 +27,9 @@ const CHANGED_DEFAULTS = {
   /** Before, each request had a new connection. */
   connections: { since: '0.7.0', looksOlder: (file) => statesAllFields(file) || lacksDetails(file) },
   /** Before, Python buffered the output of a command. */
-  unbuffered: {
-    since: '0.11.0',
-    looksOlder: (file) =>
-      (file.finding ?? file.race?.schedule) !== undefined || statesAllFields(file) || lacksDetails(file),
-  },
+  unbuffered: { since: '0.11.0', looksOlder: looksSaved },
+  /** Before, each restart of its host ran a set-up client again. */
+  setup: { since: '0.11.0', looksOlder: looksSaved },
 } satisfies Record<string, ChangedDefault>;
 
 export function hasOldDefault(file: ScenarioFile, name: keyof typeof CHANGED_DEFAULTS): boolean {
@@ -41,8 +39,12 @@ export function hasOldDefault(file: ScenarioFile, name: keyof typeof CHANGED_DEF
 
 /** Like `planServices`, but an earlier finding states its old default, which it then keeps when it is saved again. */
 export function planSavedServices(file: ScenarioFile): readonly HostPlan[] {
-  const hosts = planServices(file);
+  const hosts = planServices(file).map((host) => (hasOldDefault(file, 'setup') ? withReruns(host) : host));
   return hasOldDefault(file, 'unbuffered') ? hosts.map(withBufferedOutput) : hosts;
+}
+
+function withReruns(host: HostPlan): HostPlan {
+  return host.process?.role === 'setup' ? { ...host, process: { ...host.process, reruns: true } } : host;
 }
 
 function withBufferedOutput(host: HostPlan): HostPlan {
@@ -60,6 +62,10 @@ const FIELDS_OF_FINDING = ['profile', 'workload.retries', 'workload.singleWriter
 
 function statesAllFields({ swarm, fieldsInFile }: ScenarioFile): boolean {
   return swarm === undefined && FIELDS_OF_FINDING.every((field) => fieldsInFile.includes(field));
+}
+
+function looksSaved(file: ScenarioFile): boolean {
+  return (file.finding ?? file.race?.schedule) !== undefined || statesAllFields(file) || lacksDetails(file);
 }
 
 function lacksDetails({ baseline }: ScenarioFile): boolean {

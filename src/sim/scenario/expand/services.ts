@@ -27,7 +27,7 @@ export function hasStartup({
 
 export function planStartup(file: ScenarioFile): StartupPlan | undefined {
   if (!hasStartup(file)) return undefined;
-  const hasClients = Object.values(file.clients ?? {}).some(({ setup }) => setup !== true);
+  const hasClients = Object.values(file.clients ?? {}).some(({ setup }) => !setup);
   return { timeFrom: file.timeFrom ?? 'ready', endsWithClients: hasClients && file.end === undefined };
 }
 
@@ -48,7 +48,8 @@ export function planServices(file: ServicesFile): readonly HostPlan[] {
     return [service, plans] as const;
   });
   const clients = Object.entries(file.clients ?? {}).map(([service, { hosts, start, setup, ...fields }]) => {
-    const role = waits && ({ role: setup === true ? 'setup' : 'client' } as const);
+    const role =
+      waits && ({ role: setup ? 'setup' : 'client', ...(setup === 'rerun' && { reruns: true }) } as const);
     const startTick = start ?? (waits ? 0 : CLIENT_START_TICK);
     const plans = planProcesses(service, fields, hosts).map((process) => ({
       startTick,

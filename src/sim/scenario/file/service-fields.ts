@@ -106,8 +106,14 @@ const serviceFields = {
     'whether explore and swarms must never end its process, as for a stand-in with its state in memory',
   ),
 };
+const rerun = oneOf(['rerun'], 'true, false or rerun');
 const clientFields = {
-  setup: optional(boolean, 'whether it prepares the test, and so ends before the other clients start'),
+  setup: optional(
+    choice('true, false or rerun', [boolean, rerun], (input) =>
+      typeof input === 'boolean' ? boolean : rerun,
+    ),
+    'whether it prepares the test, and so ends before the other clients start; rerun repeats it at each restart',
+  ),
   start: optionalWithUsualDefault(
     tick,
     'start tick of the hosts; in a scenario with after, when all services are ready',
