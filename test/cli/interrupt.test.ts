@@ -75,6 +75,27 @@ ${isStore ? ROUNDS : CLIENTS}`,
     },
   );
 
+for (const [line, signal, rest, folder] of [
+  ['run', 'SIGINT', CLIENTS, 'out/orrery/1/node-logs'],
+  ['sweep --seeds 2', 'SIGTERM', ROUNDS, 'out/orrery/baseline'],
+  ['grade', 'SIGINT', ROUNDS, 'out/orrery/baseline'],
+] as const)
+  needs(TRACER, 'curl').serial(`${signal} during the start of ${line} saves the logs`, async (t) => {
+    const mark = `starting-${process.pid}`;
+    const cwd = writeProject(t, {
+      'app.sh': `echo unknown peer; sleep 1; LATE=${mark} exec sh -c 'while :; do sleep 0.001; done'`,
+      'orrery.yaml': `services: { app: { command: sh app.sh, port: 80, ready: { output: never } } }\n${rest}`,
+    });
+    const { output } = await interrupt(t, `${line} orrery.yaml`, signal, {
+      cwd,
+      env: { ...process.env, MARK: mark },
+      isDue: () => listProcessesWith(`LATE=${mark}`).length > 0,
+      listOwn: () => listProcessesWith(mark),
+    });
+    t.true(output.includes(`the logs of the hosts so far are in ${folder}\n`), output);
+    t.regex(readFileSync(`${cwd}/${folder}/app1.log`, 'utf8'), /\| unknown peer$/m);
+  });
+
 for (const [line, text, status] of [
   ['cluster --nodes 1 --port PORT', 'ready', 0],
   ['torture kill.yaml --time 10m', 'crash', 2],

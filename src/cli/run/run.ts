@@ -17,7 +17,8 @@ export interface RunFlags extends Variation, Omit<RunOptions, 'writeReport'> {
 /** Implements the default command. */
 export async function run({ paths, loss, set, protocol, report, ...options }: RunFlags): Promise<ExitStatus> {
   const testcases = await loadOnlyWhatIsNeeded(paths, { loss, set, protocol });
-  for (const { measureHere } of testcases) if (measureHere) await runInMacrotask(measureHere);
+  for (const { measureHere } of testcases)
+    if (measureHere) await runInMacrotask(() => measureHere(options.outFolder));
   const searches = testcases.filter(
     ({ kind, build, seed }) => kind === 'scenario' && build(seed).race !== undefined,
   );

@@ -124,7 +124,7 @@ interface PreparedSweep {
 async function prepareSweep(flags: SweepFlags, { settings }: SearchConsole): Promise<PreparedSweep> {
   const { paths, junit, queueUrl } = flags;
   const testcases = loadCombinations(flags);
-  const predecessor = await measureBaselines(testcases);
+  const predecessor = await measureBaselines(testcases, { outFolder: flags.outFolder });
   const folder = join(flags.outFolder, 'sweep', formatSweepName(paths));
   const reporter = new SweepReporter(testcases, folder, settings);
   const resumedJournal = flags.resume ? readJournalToResume(folder) : undefined;

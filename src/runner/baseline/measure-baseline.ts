@@ -66,12 +66,14 @@ export function measureBaseline(
   scenario: Scenario,
   needs: BaselineNeeds,
   noteProgress?: NoteProgress,
+  onEvent?: (event: RareEvent) => void,
 ): Baseline {
   const watch = needs.norm ? new ClusterWatch(scenario, noteProgress) : undefined;
   const cluster = new DrivenCluster(
     needs.norm ? { ...scenario, baseline: { norm: OPEN_NORM } } : scenario,
     watch,
   );
+  if (onEvent) cluster.recorder.listen(onEvent);
   let baseline: Baseline = {};
   try {
     if (watch !== undefined) baseline = cluster.play(learnCluster(cluster, watch, needs));

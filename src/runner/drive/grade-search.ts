@@ -132,7 +132,7 @@ async function gradeStore(
     search.onProgress?.(
       () => `  ${sanitize(name)}: ${activity}, ${Math.round((performance.now() - startMs) / 1000)} s so far`,
     );
-  const first = createBaselineWorker({ signal: interruption });
+  const first = createBaselineWorker({ signal: interruption, outFolder: search.outFolder });
   const source = testcase.unmeasured?.source ?? testcase.source;
   const toObstacle = (error: unknown): SavedRun => {
     if (error instanceof LostWorkerError && !interruption?.aborted) return { obstacle: error.message };

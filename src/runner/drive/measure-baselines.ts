@@ -8,14 +8,16 @@ import type { SavedRunTask } from './saved-runs.ts';
 
 export interface BaselineJob {
   readonly search: 'baseline';
+  /** An interrupted baseline saves its logs below this folder. */
+  readonly outFolder?: string | undefined;
 }
 
-type BaselineOptions = Pick<PoolOptions, 'stderr' | 'signal'>;
+type BaselineOptions = Pick<PoolOptions, 'stderr' | 'signal'> & Pick<BaselineJob, 'outFolder'>;
 type BaselineWorker = PoolWorker<TestcaseText | SavedRunTask, unknown, never>;
 
 /** It also plays the saved runs that come before a baseline. */
 export function createBaselineWorker(options: BaselineOptions): BaselineWorker {
-  const job: BaselineJob = { search: 'baseline' };
+  const job: BaselineJob = { search: 'baseline', outFolder: options.outFolder };
   return new PoolWorker(job, { ...options, size: 1 }, new Set());
 }
 

@@ -37,17 +37,17 @@ export async function runSweepWorker(): Promise<never> {
 /** By file. Snapshots belong to a loaded testcase, so a sweep goes on with those that this process has measured. */
 const measured = new Map<string, Testcase>();
 
-function measure(source: TestcaseText): Promise<Baseline> {
+function measure(source: TestcaseText, { outFolder }: BaselineJob): Promise<Baseline> {
   const testcase = prepareTestcase(source);
   measured.set(source.file, testcase);
-  return runInMacrotask(must(testcase.measureHere, 'a cluster'));
+  return runInMacrotask(() => must(testcase.measureHere, 'a cluster')(outFolder));
 }
 
 function prepareJob(job: BaselineJob | SweepJob | TrialJob | { readonly search: 'shrink' }): TaskHandler {
   if (job.search === 'baseline')
     return {
       run: (task: TestcaseText | SavedRunTask) =>
-        'finding' in task ? runInMacrotask(() => playSavedRun(task)) : measure(task),
+        'finding' in task ? runInMacrotask(() => playSavedRun(task)) : measure(task, job),
     };
   if (job.search === 'shrink') return { run: runShrinkTask };
   if (job.search === 'sweep') {

@@ -1,6 +1,7 @@
 /** Measures the baseline of a cluster's testcase, once, when it is first needed. */
 
 import { spawnSync } from 'node:child_process';
+import { join } from 'node:path';
 import { EXIT } from '../../base/os/exit-status.ts';
 import { APPLICATION_FILE, WORKER_FLAGS } from '../../base/os/home.ts';
 import { isInMacrotask } from '../../base/os/run-in-macrotask.ts';
@@ -16,6 +17,7 @@ import { type CodeFacts, mergeCodeFacts } from '../../systems/native/code-covera
 import { createProgressNotes } from '../../systems/services/load/progress-notes.ts';
 import { BASELINE_SEED, measureBaseline } from '../baseline/measure-baseline.ts';
 import { runsServices } from '../run/scenario-kind.ts';
+import { rescueLogs } from './rescue-logs.ts';
 import type { Testcase, TestcaseText } from './testcase.ts';
 
 /** Tells a worker process to read a testcase from its standard input, and to print its baseline. */
@@ -29,13 +31,15 @@ type UnmeasuredTestcase = Omit<Testcase, 'build'> & {
 export function withMeasurement(testcase: UnmeasuredTestcase, needs: BaselineNeeds): Testcase {
   const { source } = testcase;
   let { baseline } = source;
-  const measureHere = (): Baseline => {
-    baseline ??= describeObstacle(
-      maskBaseline(
-        measureBaseline(testcase.build(BASELINE_SEED), needs, createProgressNotes(SLOW_BASELINE_MS)),
-      ),
-      source,
+  const measureHere = (outFolder?: string): Baseline => {
+    if (baseline !== undefined) return baseline;
+    const scenario = testcase.build(BASELINE_SEED);
+    const measured = rescueLogs(
+      scenario,
+      outFolder && join(outFolder, testcase.name, 'baseline'),
+      (onEvent) => measureBaseline(scenario, needs, createProgressNotes(SLOW_BASELINE_MS), onEvent),
     );
+    baseline = describeObstacle(maskBaseline(measured), source);
     return baseline;
   };
   const hasServices = (): boolean => runsServices(testcase.build(BASELINE_SEED));
