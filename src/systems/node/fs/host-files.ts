@@ -52,10 +52,12 @@ export class HostFiles {
   }
 
   constructor(process: ServiceProcess) {
-    const { kernel } = process;
+    const { kernel, serviceFolder, loop } = process;
     this.#process = process;
     this.#kernel = kernel;
-    this.tree = createInitialFiles(process, (byteCount) => this.#checkLimits(byteCount, 0));
+    this.tree = createInitialFiles(serviceFolder, loop.node.epochMs, (byteCount) =>
+      this.#checkLimits(byteCount, 0),
+    );
     for (const change of readChanges(kernel.disk.saved)) this.#apply(change);
     const observer = kernel.observer?.disks;
     const shorten = (path: string): string => path.replace(`${WORKING_DIRECTORY}/`, '');

@@ -1,5 +1,4 @@
 import { posix } from 'node:path';
-import type { ServiceProcess } from '../process/service-process.ts';
 import { FileTree } from './file-tree.ts';
 import { Folder } from './folder.ts';
 import type { ServiceFolder } from './service-folder.ts';
@@ -14,8 +13,12 @@ const FILE_MODE = 0o644;
 const FOLDER_MODE = 0o755;
 
 /** Returns the files of a host with a blank disk: its project, its packages and `/tmp`, dated at the run's start. */
-export function createInitialFiles({ serviceFolder, loop }: ServiceProcess, checkSize: CheckSize): FileTree {
-  const tree = new FileTree(new Folder('/', FOLDER_MODE, loop.node.epochMs));
+export function createInitialFiles(
+  serviceFolder: ServiceFolder | undefined,
+  epochMs: number,
+  checkSize: CheckSize,
+): FileTree {
+  const tree = new FileTree(new Folder('/', FOLDER_MODE, epochMs));
   mirror(tree, addFolders(tree, WORKING_DIRECTORY), serviceFolder, checkSize);
   // Programs see their real folder in `__dirname`, and may create files next to it.
   for (const path of ['/tmp', posix.dirname(serviceFolder?.path ?? WORKING_DIRECTORY)])

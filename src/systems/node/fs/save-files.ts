@@ -8,11 +8,15 @@ import { HostFiles } from './host-files.ts';
 import { createInitialFiles } from './initial-files.ts';
 
 /** Implements `ProgramInspector.saveFiles` for the files in memory. */
-export function saveFiles(process: ServiceProcess, target: string, entries?: readonly unknown[]): void {
-  const current = entries === undefined ? HostFiles.find(process.kernel)?.tree : undefined;
-  const tree = current ?? createInitialFiles(process, () => {});
+export function saveFiles(
+  { kernel, serviceFolder, loop }: ServiceProcess,
+  target: string,
+  entries?: readonly unknown[],
+): void {
+  const current = entries === undefined ? HostFiles.find(kernel)?.tree : undefined;
+  const tree = current ?? createInitialFiles(serviceFolder, loop.node.epochMs, () => {});
   if (current === undefined)
-    for (const change of readChanges(entries ?? process.kernel.disk.saved)) tree.apply(change);
+    for (const change of readChanges(entries ?? kernel.disk.saved)) tree.apply(change);
   saveNode(tree.root, target);
 }
 
