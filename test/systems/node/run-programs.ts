@@ -8,7 +8,7 @@ import { playSimulation } from '../../../src/runner/run/simulation.ts';
 import { createRecorder } from '../../../src/runner/run/trace.ts';
 import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
 import { nameServiceHosts } from '../../../src/sim/scenario/services.ts';
-import type { RareEvent } from '../../../src/sim/trace/event.ts';
+import type { RareEvent, TraceEvent } from '../../../src/sim/trace/event.ts';
 import { formatLogLine } from '../../../src/sim/trace/process-note.ts';
 
 /** What the hosts of a run have printed, as `client1: text`. */
@@ -47,7 +47,10 @@ export function runPrograms(
   return runScenario(loadPrograms(t, programs, fields));
 }
 
-export async function runScenario(scenario: Scenario): Promise<PrintedRun> {
+export async function runScenario(
+  scenario: Scenario,
+  onEvent?: (event: TraceEvent) => void,
+): Promise<PrintedRun> {
   const names = nameServiceHosts(scenario.hosts);
   const printed: string[] = [];
   const onRareEvent = (event: RareEvent): void => {
@@ -57,7 +60,7 @@ export async function runScenario(scenario: Scenario): Promise<PrintedRun> {
     if (text !== undefined && !/^(asks|asked|waits) /.test(text))
       printed.push(`${names[event.node - 1]}: ${text}`);
   };
-  const recorder = createRecorder({ onRareEvent });
+  const recorder = createRecorder({ onRareEvent, ...(onEvent && { onEvent }) });
   await runInMacrotask(() => playSimulation(scenario, recorder));
   return { printed, digest: `${recorder.digest}` };
 }

@@ -25,10 +25,16 @@ export function compileInto(folder: string, name: string, flags: readonly string
 }
 
 /** Runs a scenario as if its file were in `folder`. `lines` are what `app1` prints. */
-export async function runIn(folder: string, fields: object, seed = 1) {
+export async function runIn(
+  folder: string,
+  fields: object,
+  seed = 1,
+  onEvent?: Parameters<typeof runScenario>[1],
+) {
   const text = JSON.stringify({ title: 'files', end: 1000, ...fields });
   const { printed, digest } = await runScenario(
     prepareTestcase({ file: join(folder, 'run.json'), text }).build(seed),
+    onEvent,
   );
   const lines = printed
     .filter((line) => /^app1: (?!exits with code 0)/.test(line))
