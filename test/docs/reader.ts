@@ -19,7 +19,9 @@ export interface Printed {
 const PROGRAMS = {
   npm: '[ "$1" = install ]',
   // Like npx, it also finds the project's programs from a subfolder.
-  npx: 'program=$1; shift; [ -d node_modules ] && top=. || top=..; exec "$top/node_modules/.bin/$program" "$@"',
+  // Without its default time limit, `explain` ends after the same runs on a busy machine as on an idle one.
+  npx: `case "$*" in *--time*) ;; 'orrery explain '*) set -- "$@" --time 1h ;; esac
+program=$1; shift; [ -d node_modules ] && top=. || top=..; exec "$top/node_modules/.bin/$program" "$@"`,
   make: `PATH=\${PATH#*:} exec make --dry-run --directory='${repositoryRoot}' "$@" >/dev/null`,
 };
 /** Ports that pages name: of the controller, and of nodes. */

@@ -6,7 +6,7 @@ import { LIMITS } from '../../../src/store/server/limits.ts';
 import { measureWaiting } from '../../waiting-time.ts';
 import { listen } from '../server/clients.ts';
 import { openLoneServer } from '../server/lone-server.ts';
-import { until } from '../server/running.ts';
+import { failInTime, until } from '../server/running.ts';
 
 /**
  * A node that sends this text to each watch and then nothing more. `begun` has the positions at which watches
@@ -48,19 +48,25 @@ test.serial('a client can watch as many keys as a node allows, and still send re
     watches.push(...watchAll(keys.slice(watches.length, watches.length + 50)));
     await until('the watches', async () => node.watchers.count === watches.length || undefined);
   }
-  const written = await Promise.all(keys.map((key, nth) => client.put(key, nth)));
-  t.true(written.every(({ status }) => status === 200));
+  // The timeout of a request includes its wait for one of the two connections.
+  for (let first = 0; first < keys.length; first += 50) {
+    const written = await Promise.all(
+      keys.slice(first, first + 50).map((key, nth) => client.put(key, first + nth)),
+    );
+    t.true(written.every(({ status }) => status === 200));
+  }
   const changes = await Promise.all(watches);
   t.deepEqual(
     changes.map(({ value }) => value.value),
     keys.map((_, nth) => nth),
   );
-  const latecomer = new Client({ nodes: [address], timeoutMs: 200 });
-  t.teardown(() => latecomer.close());
-  await t.throwsAsync(latecomer.watch({ key: 'k' }).next(), {
-    instanceOf: UnreachableError,
-    message: /this node has 1000 watches, the most that it allows/,
+  const message = /this node has 1000 watches, the most that it allows/;
+  const refusal = failInTime(200, message, (timeoutMs) => {
+    const latecomer = new Client({ nodes: [address], timeoutMs });
+    t.teardown(() => latecomer.close());
+    return latecomer.watch({ key: 'k' }).next();
   });
+  await t.throwsAsync(refusal, { instanceOf: UnreachableError, message });
 });
 
 test('a watch continues at another node if a proxy does not reach its own', async (t) => {

@@ -23,6 +23,24 @@ export async function until<T>(what: string, check: () => Promise<T | undefined>
 }
 
 /**
+ * Makes a call that retries until its timeout, and then fails. On a busy machine no attempt may end in that time, so
+ * the timeout doubles until the error has the `wanted` message, up to a limit.
+ */
+export async function failInTime(
+  firstMs: number,
+  wanted: RegExp,
+  call: (timeoutMs: number) => Promise<unknown>,
+): Promise<unknown> {
+  for (let timeoutMs = firstMs; ; timeoutMs *= 2) {
+    try {
+      return await call(timeoutMs);
+    } catch (error) {
+      if (wanted.test((error as Error).message) || timeoutMs > TIMEOUT_MS / 8) throw error;
+    }
+  }
+}
+
+/**
  * Below the ports that the system assigns, since a connection of another test could take one of those at any
  * time.
  */

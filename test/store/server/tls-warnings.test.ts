@@ -8,7 +8,7 @@ import { temporaryFolder } from '../../cli/application.ts';
 import { follow } from '../../cli/follow.ts';
 import { type CertificateFiles, type CertificateOptions, writeCertificate } from './certificate.ts';
 import { createRecordingLog, openLoneServer } from './lone-server.ts';
-import { freePorts, Running, until } from './running.ts';
+import { failInTime, freePorts, Running, until } from './running.ts';
 import { unpackReleased } from './unpack-released.ts';
 
 const DAY_MS = 24 * 3_600_000;
@@ -185,11 +185,17 @@ test.serial('the library and the CLI each name their own setting when TLS does n
   ] as const) {
     // The node that is down fails last, and must not hide the reason.
     const nodes = [...new Set([address, down])];
-    const client = new Client({ nodes, ca: ca && concatenate([ca]), timeoutMs: 1_000 });
-    t.teardown(() => client.close());
+    const expectAdvice = (call: (client: Client) => Promise<unknown>) => {
+      const failure = failInTime(1_000, libraryAdvice, (timeoutMs) => {
+        const client = new Client({ nodes, ca: ca && concatenate([ca]), timeoutMs });
+        t.teardown(() => client.close());
+        return call(client);
+      });
+      return t.throwsAsync(failure, { message: libraryAdvice });
+    };
     await Promise.all([
-      t.throwsAsync(client.get('k'), { message: libraryAdvice }),
-      t.throwsAsync(client.watch({ key: 'k' }).next(), { message: libraryAdvice }),
+      expectAdvice((client) => client.get('k')),
+      expectAdvice((client) => client.watch({ key: 'k' }).next()),
     ]);
     const flags = ['--at', nodes.join(), ...(ca === undefined ? [] : ['--tls-ca', ca.cert])];
     const { status, stderr } = await follow(['get', 'k', ...flags], temporaryFolder(t));

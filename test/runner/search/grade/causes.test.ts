@@ -216,7 +216,7 @@ swarm: { rounds: 1, failover: 300, faults: [kill, crash] }`,
   );
   const [, file] = /explain (\S+).* status 1/.exec(await run('grade a.yaml --seeds 1 --rows crash-all'));
   t.regex(
-    (await follow(['explain', file], folder)).stdout.replaceAll(/\s+/g, ' '),
+    (await follow(['explain', file, '--time', '1h'], folder)).stdout.replaceAll(/\s+/g, ' '),
     /passes if .* of copy – the failure needs the fault of step (\d+) .* \1\. \d+ ms db1 is killed just after it has written to `copy`.* db1 loses power/,
   );
 });

@@ -119,26 +119,32 @@ test.serial('the command of store lock does not go on alone after Ctrl-Z or SIGQ
   t.is(await holder.stop('SIGQUIT'), 9);
 });
 
+/** Runs `store bench` for longer and longer, until it has measured `count` requests of each kind. */
+async function benchUntil(t, count: number, flags: readonly string[]) {
+  const { store } = openShell(t);
+  for (let ms = 500; ; ms *= 2) {
+    const { status, stdout, stderr } = await store('bench', ...flags, '--time', `${ms}ms`, '--json');
+    t.is(status, 0, stderr);
+    const { results } = JSON.parse(stdout) as {
+      results: { verb: string; requests: number; latency_ms: { p50: number } }[];
+    };
+    const isEnough = results.every(({ requests }) => requests >= count);
+    if (!isEnough && ms < 60_000) continue;
+    t.true(isEnough, stdout);
+    return { results, stderr };
+  }
+}
+
 test.serial('store bench measures each kind of request, and removes its keys', async (t) => {
   const { store } = openShell(t);
   const { address } = await openLoneServer(t);
-  const flags = ['--at', address, '--time', '500ms', '--keys', '20', '--clients', '4'];
-  const { status, stdout, stderr } = await store(
-    'bench',
-    ...flags,
-    '--mix',
-    'read,write,delete,cas,txn',
-    '--json',
-  );
-  t.is(status, 0, stderr);
-  const { results } = JSON.parse(stdout) as {
-    results: { verb: string; requests: number; latency_ms: { p50: number } }[];
-  };
+  const flags = ['--at', address, '--keys', '20', '--clients', '4'];
+  const { results } = await benchUntil(t, 1, [...flags, '--mix', 'read,write,delete,cas,txn']);
   t.deepEqual(
     results.map(({ verb }) => verb),
     ['read', 'write', 'delete', 'cas', 'txn'],
   );
-  t.true(results.some(({ requests, latency_ms }) => requests > 0 && latency_ms.p50 > 0));
+  t.true(results.every(({ latency_ms }) => latency_ms.p50 > 0));
   t.deepEqual([await get(address, '/kv'), await get(address, '/txn/kv')], [{ keys: [] }, { entries: [] }]);
   t.like(await store('bench', ...flags, '--mix', 'scan'), { status: 64 });
 });
@@ -146,10 +152,9 @@ test.serial('store bench measures each kind of request, and removes its keys', a
 test.serial(
   'no compare-and-set of store bench ends as unknown because of its own plain writes',
   async (t) => {
-    const { store } = openShell(t);
     const { address } = await openLoneServer(t);
-    const flags = ['--at', address, '--time', '1s', '--keys', '3', '--clients', '8', '--mix', 'write,cas'];
-    t.like(await store('bench', ...flags), { status: 0, stderr: '' });
+    const flags = ['--at', address, '--keys', '3', '--clients', '8', '--mix', 'write,cas'];
+    t.is((await benchUntil(t, 50, flags)).stderr, '');
     t.deepEqual(await get(address, '/kv'), { keys: [] });
   },
 );

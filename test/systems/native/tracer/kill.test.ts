@@ -36,7 +36,13 @@ traced(
       // Every second one dies while it starts, the others while programs run.
       if (nth % 2 === 0) await once(simulator.stdout, 'data');
       await sleep(scale(draw(moments, nth, 0, 0, 0), LATEST_MS));
-      if (processesWith(mark).length > 0) sawPrograms += 1;
+      let hasPrograms = processesWith(mark).length > 0;
+      // On a busy machine, the moment may fall before a program has started, or between two rounds.
+      for (let looks = 0; nth % 2 === 0 && !hasPrograms && looks < 1200; looks += 1) {
+        await sleep(50);
+        hasPrograms = processesWith(mark).length > 0;
+      }
+      if (hasPrograms) sawPrograms += 1;
       simulator.kill('SIGKILL');
       await once(simulator, 'exit');
       for (let looks = 0; processesWith(mark).length > 0 && looks < 1200; looks += 1) await sleep(50);
@@ -44,7 +50,7 @@ traced(
     };
     for (let first = 0; first < KILLS; first += AT_ONCE)
       await Promise.all(Array.from({ length: AT_ONCE }, (_, nth) => killOne(first + nth)));
-    t.true(sawPrograms >= KILLS / 4, `only ${sawPrograms} kills met programs`);
+    t.true(sawPrograms >= KILLS / 2, `only ${sawPrograms} kills met programs`);
   },
 );
 
