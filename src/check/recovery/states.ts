@@ -14,6 +14,15 @@ export function isOfStates({ events: [first] }: TraceWitness): boolean {
   return first?.kind === 'noted' && first.note.kind === 'state';
 }
 
+/** Returns a line for each host, or none if the failure is not about states. */
+export function listStateLines(witness: TraceWitness | undefined, { name }: Wording): readonly string[] {
+  return (witness?.events ?? []).flatMap((event) =>
+    event.kind === 'noted' && event.note.kind === 'state'
+      ? `${name(event.node)} ${formatState(event.note)}`
+      : [],
+  );
+}
+
 export function checkStates(service: string, states: readonly HostState[], wording: Wording): Judgement {
   const printed = states.filter(({ note }) => note.outcome !== 'failed');
   const groups = [...groupBy(printed, ({ note }) => note.hash).values()];

@@ -278,3 +278,18 @@ test('a host that comes back with an empty disk is the same host for its clients
     [],
   );
 });
+
+const ask = (host: string, path = 'key') =>
+  `await (await fetch('http://' + ${host} + '/own' + ${path})).text()`;
+for (const [deed, read, forwardsReads] of [
+  ['forward reads', `if (me !== 'db1') value = ${ask("'db1'")}`, true],
+  ['ask a second host', `value = ${ask("(me === 'db1' ? 'db2' : 'db1')")}`, false],
+  ['confirm their own value', `if (me !== 'db1') ${ask("'db1'", "'/' + value")}`, false],
+] as const)
+  test(`the baseline tells whether one host supplies all values if the others ${deed}`, async (t) => {
+    const hook = `if (key.startsWith('/own')) return send(200, values.get(key.slice(4)));
+      let value = values.get(key);
+      if (!isWrite && value) { ${read}; return send(200, value); }`;
+    const { scenario, unmet } = await runHooked(t, hook, { hosts: 3 });
+    t.deepEqual([unmet, scenario.baseline?.forwardsReads], ['', forwardsReads]);
+  });

@@ -21,6 +21,7 @@ services:
         rm -rf data
         echo existing >state
         etcdctl member add ${host} --peer-urls http://${host}:2380
+    state: etcdctl get --prefix k --consistency s
     actions:
       compact: { call: compact }
       defragment: etcdctl defrag

@@ -165,7 +165,9 @@ function formatGroup(
   const mark = createMark(kind, paint);
   return [
     `  ${mark.paint?.(mark.text)}  ${testcase}: ${failure}; ${formatCount(seedCount, 'seed')}: ${seedList}`,
-    ...(reason === undefined ? [] : [`       reason     ${sanitize(reason)}`]),
+    ...(reason?.split('\n') ?? []).map(
+      (line, index) => `       ${index === 0 ? 'reason' : '      '}     ${sanitize(line)}`,
+    ),
     ...suspects.map(
       ({ fault, passed }) =>
         `       ${seedCount === 1 ? 'it had  ' : 'each had'}   ${fault}, which ${passed} of ${formatCount(passedCount, 'passing run')} had`,

@@ -1,6 +1,6 @@
 /** Names the cause of a failure, as far as its run shows it. A diagnosis groups and words failures, and decides no cell. */
 
-import { isOfStates } from '../../../check/recovery/states.ts';
+import { listStateLines } from '../../../check/recovery/states.ts';
 import { TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { TraceWitness } from '../../../check/trace/witness.ts';
 import { listTargetHosts } from '../../../sim/scenario/scenario.ts';
@@ -17,7 +17,6 @@ import { isOfCluster, tellCluster } from '../../explain/trail/tell-cluster.ts';
 import { tellFault } from '../../explain/trail/tell-fault.ts';
 import { createWording } from '../../run/create-wording.ts';
 import type { JudgedRow } from '../../run/judged-row.ts';
-import { describeEvent } from '../../run/trace.ts';
 import type { Cure } from '../../shrink/reruns/find-cures.ts';
 import { beginReruns } from '../../shrink/reruns/tell-reruns.ts';
 import { formatKey, shortenKey } from '../accepted/failure-key.ts';
@@ -44,7 +43,8 @@ export function diagnose({ checker, key, run }: RecordedFailure, seeksCures = fa
   const loss = isLoss || (checker === 'register' && !harm) ? collectFacts(run, witness, faults) : {};
   const disagreement = checker === 'convergence' ? findDisagreement(run, witness) : undefined;
   const miss = disagreement?.miss.kind;
-  const seen = { ...loss, harm, miss, isOfStates: isOfStates(witness) };
+  const copies = listStateLines(witness, createWording(scenario));
+  const seen = { ...loss, harm, miss, isOfStates: copies.length > 0 };
   const seenId = nameCause(checker, seen);
   if (seenId === 'stranded')
     return { id: seenId, summary: SUMMARIES[seenId], belongsTo: identifyRecovery(run) };
@@ -66,17 +66,15 @@ export function diagnose({ checker, key, run }: RecordedFailure, seeksCures = fa
     story.length > 0 && id !== 'memory'
       ? collectEvidence(run, checker, witness, story, QUOTED_LINES)
       : undefined;
-  const states =
-    seen.isOfStates && witness.events.map((event) => describeEvent(event, createWording(scenario)));
   return {
     id: id ?? identifyByKey(run, row),
     summary: id ? (isAcknowledged ? SUMMARIES[id] : UNACKNOWLEDGED) : (witness.summary ?? witness.kind),
-    steps: states ? [] : steps.slice(-MAX_STEPS).map(format),
+    steps: seen.isOfStates ? [] : steps.slice(-MAX_STEPS).map(format),
     decisiveStep: isLoss && !harm ? loss.step : miss && strong.at(-1)?.text,
     lostCalls: faultSteps.filter(({ tick }) => powerTicks.includes(tick)).map(format)[0],
     ...(!isAcknowledged && { isUnacknowledged: true }),
     faults: faultSteps.map(format),
-    evidence: evidence && states ? { ...evidence, copies: states } : evidence,
+    evidence: evidence && seen.isOfStates ? { ...evidence, copies } : evidence,
     cures: cures.map(({ text }) => text),
     belongsTo: findWiderCause(checker, witness, facts),
     errors: witness.cause?.length || id === 'memory' ? [] : quoteErrors(run, witness, faults),

@@ -31,7 +31,7 @@ export interface SeedOutcome {
 /** The key of a failure, and the keys that it had in earlier releases. */
 export type KeyPair = readonly [key: string, releasedKeys: ReleasedKeys];
 
-/** Why a checker is undecided, under the first seed that has this key. */
+/** Why a checker is undecided, or the lines of the states that differ, under the first seed that has this key. */
 type KeyReason = readonly [key: string, reason: string];
 
 export type FailureKind = 'broken' | 'undecided' | 'crashed';

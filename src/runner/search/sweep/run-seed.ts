@@ -6,6 +6,7 @@
 import { must } from '../../../base/lib/assert.ts';
 import { maskSecrets } from '../../../base/os/secrets.ts';
 import { isMissed, type PointsRow } from '../../../check/points-table.ts';
+import { listStateLines } from '../../../check/recovery/states.ts';
 import { runsStore } from '../../../sim/scenario/own-node.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { toShortage } from '../../../systems/native/shortage.ts';
@@ -18,6 +19,7 @@ import {
   replayLoss,
   runToIdentify,
 } from '../../explain/identity/failures.ts';
+import { createWording } from '../../run/create-wording.ts';
 import { formatFingerprint } from '../../run/failure-identity.ts';
 import { withoutIdleRows } from '../../run/idle-rows.ts';
 import type { JudgedRow } from '../../run/judge.ts';
@@ -141,7 +143,18 @@ function runScenario(
     ...(tested && { tested: maskSecrets(tested) }),
     ...(judged.caveats && { caveats: maskSecrets(judged.caveats) }),
   };
-  if (failures.length > 0) return { verdict: 'broken', failures, releasedKeys, ...outcome };
+  const states = unmetChecks.flatMap((check) => {
+    const lines = listStateLines(check.witness, createWording(scenario));
+    return lines.length === 0 ? [] : [[toKey(check), lines.join('\n')] as const];
+  });
+  if (failures.length > 0)
+    return {
+      verdict: 'broken',
+      failures,
+      releasedKeys,
+      ...(states.length > 0 && { reasons: states }),
+      ...outcome,
+    };
   // A check that could not decide counts as a milder kind of failure.
   const undecided = checks.filter((check) => check.verdict === 'undecided' && !check.vacuous);
   const reasons = undecided.map((check) => [toKey(check), maskSecrets(check.seen)] as const);

@@ -22,7 +22,7 @@ export interface FailureGroup {
   readonly failure: string;
   /** The keys that its runs had in earlier releases, without duplicates. Reports omit them. */
   readonly releasedKeys?: ReadonlyMap<string, ReleasedKeys>;
-  /** Why the first of these seeds is undecided. */
+  /** Why the first of these seeds is undecided, or the lines of its states that differ. */
   readonly reason?: string;
   readonly count: number;
   /** The smallest `MAX_SEEDS_PER_GROUP` failing seeds, in ascending order. */

@@ -106,6 +106,13 @@ for (const [title, expected, runs, options] of [
   ['one leader is replaced', 'YYYYY', [{ takeovers: 0 }, { takeovers: 1 }], { name: 'new-leaders' }],
   ['one host serves each key', 'YXYYY', [{}], { baseline: { norm: { reading: 1 } } }],
   ['two hosts serve each key', 'YYYYY', [{}], { baseline: { norm: { reading: 2 } } }],
+  ['one host supplies all values', 'YXYYY', [{}], { baseline: { forwardsReads: true } }],
+  [
+    'a state is compared too',
+    'YYYYY',
+    [{}],
+    { baseline: { forwardsReads: true }, hosts: [{ process: { state: 'x' } }] },
+  ],
   ['the clients always reach one host', 'YXYYY', [{}], { calm: [ALONE] }],
   ['they once reach two', 'YYYYY', [{}], { calm: [ALONE, {}] }],
   ['spare time tests too little', 'uuuuu', [writes(1)], EXTRA],
