@@ -4,6 +4,7 @@ import type { RecoveredRun } from '../../check/recovery/checkers.ts';
 import { checkStates, type HostState, quoteStates } from '../../check/recovery/states.ts';
 import { listServerHosts } from '../../sim/scenario/scenario.ts';
 import { findServer } from '../../sim/trace/event.ts';
+import { createPattern } from '../../sim/traffic/value-pattern.ts';
 import { followMessages } from '../explain/trail/follow-messages.ts';
 import type { Sighting, WatchedRun } from '../explain/trail/sighting.ts';
 import { followWrite } from '../explain/trail/trail.ts';
@@ -13,12 +14,12 @@ const FOLLOWED_KEYS = 6;
 /** A shorter text could turn up by chance in the messages between hosts. */
 const MIN_FOLLOWED_LENGTH = 10;
 
-/** Whether several hosts serve each key, but all get its value from the same one. A value that is not seen says no. */
+/** Whether several hosts serve each key, but all get its value from the same one. False if the messages hide their values. */
 export function forwardsReads({ keys }: RecoveredRun, watched: WatchedRun): boolean {
   const followed = keys
     .flatMap(({ acknowledged, reads }) => {
       const write = acknowledged.find(
-        ({ kind, value }) => kind === 'add' || (value && value === reads[0]?.value),
+        ({ kind, value }) => kind === 'add' || (value === reads[0]?.value && createPattern(value ?? '')),
       );
       return write && new Set(reads.map(({ end }) => findServer(end?.event))).size > 1
         ? [{ write, reads }]

@@ -290,6 +290,6 @@ for (const [deed, read, forwardsReads] of [
     const hook = `if (key.startsWith('/own')) return send(200, values.get(key.slice(4)));
       let value = values.get(key);
       if (!isWrite && value) { ${read}; return send(200, value); }`;
-    const { scenario, unmet } = await runHooked(t, hook, { hosts: 3 });
+    const { scenario, unmet } = await runHooked(t, hook, { hosts: 3, workload: 'once: 1/2' });
     t.deepEqual([unmet, scenario.baseline?.forwardsReads], ['', forwardsReads]);
   });
