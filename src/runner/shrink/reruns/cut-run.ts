@@ -7,6 +7,7 @@ import { catchError } from '../../../base/lib/attempt.ts';
 import type { TraceWitness } from '../../../check/trace/witness.ts';
 import type { Act } from '../../../sim/scenario/act.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { TraceEvent } from '../../../sim/trace/event.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import { TracerError } from '../../../systems/sandbox/tracer-error.ts';
 import { endsSetUp } from '../../explain/steps/describe-fault.ts';
@@ -57,11 +58,22 @@ export function findSuspectTick(run: WatchedRun, checker: string, witness: Trace
   // A failure that shows before the heal needs no later fault.
   if (toPlanned(last) < run.scenario.heal.at) return toPlanned(last);
   const suspect =
-    chooseCrashes(run, checker, witness).at(-1)?.period ?? stops.find(({ from }) => from.tick >= first);
+    chooseCrashes(run, checker, witness).at(-1)?.period ??
+    stops.find(({ from }) => from.tick >= Math.min(first, findLastWriteTick(run)));
   const fault = suspect && findFault(run, suspect)?.[0];
   // Many stores fail after any crash, so the first one is the default suspect.
   const firstCrash = run.scenario.acts.find(({ kind }) => CRASH_KINDS.includes(kind));
   return (fault ?? firstCrash)?.at ?? (toPlanned(first) < run.scenario.heal.at ? toPlanned(first) : 0);
+}
+
+/** A store that accepts no write any more was probably ruined by the next crash. */
+function findLastWriteTick({ events }: WatchedRun): number {
+  const writes = new Set(
+    events.flatMap((one) => (one.kind === 'requested' && one.operation.kind !== 'read' ? one.request : [])),
+  );
+  const isWritten = (one: TraceEvent): boolean =>
+    one.kind === 'replied' && one.outcome.kind === 'ok' && writes.has(one.request);
+  return events.findLast(isWritten)?.tick ?? Infinity;
 }
 
 /**

@@ -200,3 +200,13 @@ test('a rerun that breaks another checker is no cure', async (t) => {
 if (values.size > 0 && !fs.existsSync('died')) fs.writeFileSync('died', ''), setTimeout(() => null.x, 50);`;
   t.regex((await prove(t, store, crash(500))).text, /no rerun .* has passed/);
 });
+
+test('the crash after the last acknowledged write is suspected if no write is accepted again', async (t) => {
+  const store = `${withWrite('').replace('  try {', "  if (isRuined) return 'error';\n  try {")}
+fs.appendFileSync('starts', '+', { flush: true });
+const isRuined = fs.statSync('starts').size > 3;`;
+  const rest = `timeFrom: ready\nheal: 2000\nfaults: [${[300, 600, 900, 1200, 1500].map(crash)}]`;
+  const scenario = formatStoreScenario({ env: 'SYNC: on', rest }).replace('once: 1', '$&, every: 100');
+  const { failure, witness } = await runFailure(t, 'recovery', scenario, store);
+  t.is(findSuspectTick(failure.run, 'recovery', witness), 900);
+});
