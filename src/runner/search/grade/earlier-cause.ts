@@ -83,6 +83,8 @@ export class EarlierCause {
 
   /** How many runs could have shown it, and did not. It is 0 until the cause has had all its runs. */
   get cleanRuns(): number {
+    // The next grading must still look for a bug whose saved run fails.
+    if (this.savedRun?.answer.verdict === 'failed') return 0;
     const isRepeated = this.#mainPlaces.every(
       ({ saved }) => !saved || this.#runs.some((run) => run.saved === saved),
     );

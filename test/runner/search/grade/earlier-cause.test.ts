@@ -210,6 +210,11 @@ test('only a saved run that has passed counts as a run of its cause, and it deci
   t.regex(listCauses(failing)[0].title, /the saved run passes now, but another run has the same symptom/);
 });
 
+test('a cause whose saved run fails again stays open, although the rows pass', async (t) => {
+  const table = await regrade([], {}, { earlier: [answer({ failures: [loss()] })] });
+  t.deepEqual([table.unseen[0].runs, describeUnseen(table)], [0, ['the saved run fails again: lost']]);
+});
+
 test('the first retest has the cut run, and further ones have the whole run', async (t) => {
   const lengths: number[] = [];
   const readFinding = (row, scenario) => {
