@@ -60,6 +60,7 @@ export class ExtraClient {
 
   /** By default, it writes a new key at the host that has acknowledged the last write. */
   write(host = this.#context.lastWrite?.host ?? 0, key = toKey(`k${this.#log.acts.length}p`)): Key {
+    if (!this.canSend) return key;
     const value = drawValue(this.#plan, this.#stream, 0, this.#log.acts.length, 0);
     this.#send(host, createFirstWrite(this.#plan, key, value));
     return key;

@@ -277,6 +277,11 @@ test('no extra request goes to transactions, to keys with owners, or into a stat
   });
 });
 
+test('every row can be played with a workload of calls, and adds no request', (t) => {
+  const { rows, buildRow } = readCluster({ load: 'kind: bank, adapter: a.js' });
+  for (const { name } of rows) t.deepEqual(listActs(playMock(buildRow(name)), 'put'), [], name);
+});
+
 test('under a wrong clock, another host overwrites the keys of the load, unless each has a single writer', (t) => {
   const scenario = readCluster({ baseline: { norm: { overwrites: true } } }).buildRow('skew');
   const overwrites = (singleWriter) =>
