@@ -2,10 +2,11 @@
 
 import { must } from '../../../base/lib/assert.ts';
 import type { TraceIndex } from '../../../check/trace/trace-index.ts';
+import type { Hits } from '../../../sim/nemesis/interpreter.ts';
 import type { RoundChoice } from '../../../sim/nemesis/plan/expand.ts';
 import { listCalls, mergeCrashPoints } from '../../../sim/nemesis/tried-points.ts';
 import type { RoundLimits } from '../../../sim/scenario/rounds/limits.ts';
-import type { CrashPoint, RareWork } from '../../../sim/scenario/rounds/scripts.ts';
+import type { CrashPoint, RareWork, RowRun } from '../../../sim/scenario/rounds/scripts.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import type { Timers } from '../../baseline/find-timers.ts';
@@ -41,6 +42,11 @@ export function needsTimers(row: Row): boolean {
 /** Returns the points of rare work at which the row has tried this kind of crash, or was to. */
 export function listRarePoints({ runs }: Pick<Row, 'runs'>, kind: RareWork['kind']): readonly CrashPoint[] {
   return mergeCrashPoints(runs.flatMap(({ rare }) => (rare?.kind === kind ? rare.points : [])));
+}
+
+/** Returns what a run reports that has tried none of its points. */
+export function toUnplayed({ rare, crashPoints: points = [] }: Partial<RowRun> = {}): Hits['rare'] {
+  return rare && { kind: rare.kind, points };
 }
 
 /** @param rows all of the table, beginning with the one without faults */

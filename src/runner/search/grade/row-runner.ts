@@ -9,7 +9,7 @@ import type { Timers } from '../../baseline/find-timers.ts';
 import { planNearTrial } from '../explore/near.ts';
 import { type DueRun, hasSameCause } from './earlier-cause.ts';
 import type { CutTask, Grader, GradingOptions, RowResult, RowTask } from './grader.ts';
-import { needsTimers, planRareRun } from './rare-runs.ts';
+import { needsTimers, planRareRun, toUnplayed } from './rare-runs.ts';
 import type { Row, RowFailure, SavedFailure } from './row.ts';
 import { planRun } from './situations.ts';
 import { Standbys } from './standbys.ts';
@@ -50,7 +50,9 @@ export class RowRunner {
       const task = this.#beginRun(run);
       const isRetry = task.isRetry || neededFiles.includes(`${task.name}-${task.seed}.yaml`);
       const result = await grader.runRow({ ...task, known, isRetry, isPromised: row.situation.isPromised });
-      return { ...result, hasSavedFaults: task.trial?.rounds?.kind === 'repeated' };
+      // A run that an error has ended reports no points, and would be planned again for ever.
+      const grade = { ...result.grade, rare: result.grade.rare ?? toUnplayed(task.choice?.plan) };
+      return { ...result, grade, hasSavedFaults: task.trial?.rounds?.kind === 'repeated' };
     };
     await runInOrder(runs, {
       workers: graders.map((grader) => (run: DueRun) => runRow(grader, run)),

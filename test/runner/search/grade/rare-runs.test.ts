@@ -75,3 +75,27 @@ test('a server that ends while it idles gets a run with checkers, and without fa
   t.deepEqual(plans, ['no-fault [] 0']);
   t.like({ verdict, failures }, { verdict: 'failed', failures: [{ situation: 'no fault' }] });
 });
+
+test('a run around rare work that the tracer cannot finish is not repeated', async (t) => {
+  for (const [name, hasEnded] of [
+    ['action-compact', false],
+    ['kill-all', false],
+    ['no-fault', true],
+  ] as const) {
+    let count = 0;
+    const run = ({ choice: { plan } }) => {
+      if (!plan.rare) return { action: ACTION };
+      if (++count > 1) throw new Error(`${name} has had a second run`);
+      return { reasons: { tracer: 'no such call' }, tested: undefined };
+    };
+    const { verdict } = await grade(
+      { [name]: run },
+      {
+        swarm: 'faults: [kill]',
+        service: 'hosts: 3, actions: { compact: compact }',
+        timers: { ticks: 90_000, points: name === 'kill-all' ? POINTS : [], hasEnded },
+      },
+    );
+    t.deepEqual([count, verdict], [1, 'undecided'], name);
+  }
+});
