@@ -282,6 +282,14 @@ test('every row can be played with a workload of calls, and adds no request', (t
   for (const { name } of rows) t.deepEqual(listActs(playMock(buildRow(name)), 'put'), [], name);
 });
 
+test('around a timer, bursts stand in for a load that allows no extra client', (t) => {
+  const plan = { name: 'kill-all', attempt: 1, rare: { kind: 'kill', ticks: 1000 }, crashPoints: [] };
+  for (const file of [{ load: 'once: 0, every: 100' }, { load: 'once: 0', swarm: 'busy: false' }]) {
+    const scenario = readCluster(file).build(1, { kinds: ['kill'], actions: [], keepsMajority: false, plan });
+    t.true(listActs(playMock(scenario), 'burst').length > 0);
+  }
+});
+
 test('under a wrong clock, another host overwrites the keys of the load, unless each has a single writer', (t) => {
   const scenario = readCluster({ baseline: { norm: { overwrites: true } } }).buildRow('skew');
   const overwrites = (singleWriter) =>

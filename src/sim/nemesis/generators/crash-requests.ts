@@ -59,11 +59,12 @@ export function* readUnderLeader(stage: Stage, round: Round, favoured: readonly 
   yield* context.wait(after(context.stepTicks));
 }
 
-/** For a workload that allows no extra client. */
+/** For a workload that allows no extra client. While hosts wait for a timer, bursts are the only load, whatever its stated pace. */
 export function* keepBursting({ context, nemesis }: Stage): Ticks {
-  const { busy } = context.limits;
-  while (busy?.hasBursts) {
-    const reads = busy.variesReads && { reads: NEVER };
+  const { busy, scripts } = context.limits;
+  const rare = scripts?.row?.rare;
+  while (busy?.hasBursts || (rare && !rare.action)) {
+    const reads = busy?.variesReads && { reads: NEVER };
     nemesis.log.add({ kind: 'burst', at: context.tick, operations: 2 * BATCH_SIZE, ...reads });
     yield* context.wait(context.tick + context.stepTicks);
   }
