@@ -74,3 +74,13 @@ needs(TRACER, 'curl').serial('only the host of an action is killed, after its la
   t.like(failures, [{ checker: 'convergence' }]);
   t.deepEqual([grade.hitHosts, grade.tested.faults], [[2], { 'kill of one host': 1 }]);
 });
+
+needs(TRACER, 'curl').serial(
+  'an action that its host refuses goes to the next, which is killed',
+  async (t) => {
+    const onlyAtThird = (text) => text.replace(/'(curl.*purge)'/, `"sh -c 'test \${index} = 3 && $1'"`);
+    const { play } = load(t, 'purges', 'purge-skipped-at-start', onlyAtThird);
+    const { failures } = await play({ action: { name: 'purge', host: 2 }, ticks: 50 }, [], true);
+    t.regex(failures[0].text, /one on db1 and db2, another on db3/);
+  },
+);

@@ -4,8 +4,10 @@
  */
 
 import { must } from '../../../base/lib/assert.ts';
+import { rotate } from '../../../base/lib/order.ts';
 import { RECOVERY_FAILOVERS, type RoundLimits } from '../../scenario/rounds/limits.ts';
 import type { CrashPoint, RareWork, Round, Step } from '../../scenario/rounds/scripts.ts';
+import type { RareEvent } from '../../trace/event.ts';
 import type { Ticks } from '../context.ts';
 import type { Plan, Stage } from '../generator.ts';
 import { createRanking } from '../next-crash.ts';
@@ -23,6 +25,10 @@ function extendWait(ticks: number, { failoverTicks }: RoundLimits): number {
 
 function findLongestWait(points: readonly CrashPoint[]): number {
   return Math.max(...points.map(({ waitTicks = 0 }) => waitTicks));
+}
+
+function isFailedAction(event: RareEvent): boolean {
+  return event.kind === 'noted' && event.note.kind === 'action' && event.note.phase === 'failed';
 }
 
 export function planRareWork({ kind, action, ticks }: RareWork, { limits, crashPoints = [] }: Plan): Step {
@@ -62,22 +68,25 @@ class RareWorkSearch {
   readonly #crasher: PointCrasher;
   readonly #round: Round;
   readonly #work: RareWork;
+  /** Where the action has last succeeded. */
+  #host: number;
 
   constructor(crasher: PointCrasher, round: Round) {
     [this.#crasher, this.#round] = [crasher, round];
     this.#work = must(crasher.stage.context.limits.scripts?.row?.rare, 'rare work');
+    this.#host = this.#work.action?.host ?? 0;
   }
 
   /** The work is first done whole, since the first snapshot has no predecessor to destroy. */
   *play(): Ticks {
     const { context, nemesis, crashPoints, hosts, lastTick } = this.#crasher.stage;
-    const restart = (downTicks: number): void =>
-      void nemesis.inject({ kind: this.#round.kind, loses: 'all' }, hosts, context.tick + downTicks);
+    const restart = (downTicks: number, victims = hosts): void =>
+      void nemesis.inject({ kind: this.#round.kind, loses: 'all' }, victims, context.tick + downTicks);
     yield* this.#workWhole();
     // Another action could repair what the restart has spoiled, so none follows.
     if (!crashPoints.isContinued && this.#work.action) {
       yield* this.#workWhole();
-      return restart(context.stepTicks);
+      return restart(context.stepTicks, this.#round.target === 'leader' ? hosts : [this.#host]);
     }
     // These writes may go to a file whose new name is not synced.
     yield* this.#write();
@@ -91,8 +100,19 @@ class RareWorkSearch {
     const { context, crashPoints, lastTick } = this.#crasher.stage;
     yield* this.#write();
     const [known, startTick] = [new Set(crashPoints.points.keys()), context.tick];
-    this.#startAction();
-    yield* context.wait(Math.min(lastTick, startTick + extendWait(this.#work.ticks, context.limits)));
+    const { groups } = context.limits;
+    const peers = groups.find(({ members }) => members.includes(this.#host))?.members ?? [this.#host];
+    const hasFailed = (): boolean => context.events.some(isFailedAction);
+    // Only a leader may accept the action, and each seed may elect another.
+    for (const host of rotate(peers, peers.indexOf(this.#host))) {
+      const until = Math.min(lastTick, context.tick + extendWait(this.#work.ticks, context.limits));
+      this.#startAction(host);
+      yield;
+      yield* context.wait(until, hasFailed);
+      if (hasFailed()) continue;
+      this.#host = host;
+      break;
+    }
     for (const [name, { firstTick }] of crashPoints.isContinued ? [] : crashPoints.passes)
       if (!known.has(name)) must(crashPoints.points.get(name), 'a point').waitTicks = firstTick - startTick;
   }
@@ -123,11 +143,11 @@ class RareWorkSearch {
   }
 
   /** It begins in the next tick, when a crash is already waiting for its point. */
-  #startAction(): void {
+  #startAction(host = this.#host): void {
     const { context, nemesis } = this.#crasher.stage;
     const { action } = this.#work;
     if (action === undefined) return;
-    const hosts = { kind: 'numbers', numbers: [action.host] } as const;
+    const hosts = { kind: 'numbers', numbers: [host] } as const;
     nemesis.log.add({ kind: 'action', name: action.name, at: context.tick + 1, hosts });
   }
 
