@@ -5,6 +5,7 @@ import type { TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { Judgement } from '../../../check/trace/witness.ts';
 import { vacuous } from '../../../check/verdict.ts';
 import { findAction } from '../../../sim/scenario/actions.ts';
+import type { RareWork } from '../../../sim/scenario/rounds/scripts.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { adviseOnShell } from '../../../sim/scenario/shell-syntax.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
@@ -40,4 +41,22 @@ export function judgeFutileActions(trace: TraceIndex, scenario: Scenario): Judge
     })
     .join('; ');
   return seen === '' ? undefined : { verdict: vacuous(seen), seen };
+}
+
+/** Returns the slowest action that has succeeded in a run. */
+export function measureAction(
+  { actions }: TraceIndex,
+  { hosts }: Scenario,
+): Omit<RareWork, 'kind'> | undefined {
+  const ends = actions.filter(({ note }) => note.phase !== 'began' && note.phase !== 'skipped');
+  const begins = actions.filter(({ note }) => note.phase === 'began');
+  const timed = ends.flatMap(({ event: { node, tick }, note: { name, phase } }) => {
+    const [begin] = begins.splice(
+      begins.findIndex(({ event }) => event.node === node),
+      1,
+    );
+    const action = { name, host: hostNumber(node, hosts.length) };
+    return phase === 'succeeded' && begin ? { action, ticks: tick - begin.event.tick } : [];
+  });
+  return timed.sort((a, b) => b.ticks - a.ticks)[0];
 }

@@ -1,38 +1,17 @@
 /** The further runs of a promised row, which crash the hosts around an operator's action or a slow timer. */
 
 import { must } from '../../../base/lib/assert.ts';
-import type { TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { Hits } from '../../../sim/nemesis/interpreter.ts';
 import type { RoundChoice } from '../../../sim/nemesis/plan/expand.ts';
 import { listCalls, mergeCrashPoints } from '../../../sim/nemesis/tried-points.ts';
 import type { RoundLimits } from '../../../sim/scenario/rounds/limits.ts';
 import type { CrashPoint, RareWork, RowRun } from '../../../sim/scenario/rounds/scripts.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { hostNumber } from '../../../sim/world/node-ids.ts';
 import type { Timers } from '../../baseline/find-timers.ts';
 import type { Row } from './row.ts';
 
 export const CRASH_KINDS = ['kill', 'crash'] as const;
 /** A row goes on with each kind of crash up to this run, while a call is untried. */
 const MAX_RUNS = 3;
-
-/** Returns the slowest action that has succeeded in a run. */
-export function measureAction(
-  { actions }: TraceIndex,
-  { hosts }: Scenario,
-): Omit<RareWork, 'kind'> | undefined {
-  const ends = actions.filter(({ note }) => note.phase !== 'began' && note.phase !== 'skipped');
-  const begins = actions.filter(({ note }) => note.phase === 'began');
-  const timed = ends.flatMap(({ event: { node, tick }, note: { name, phase } }) => {
-    const [begin] = begins.splice(
-      begins.findIndex(({ event }) => event.node === node),
-      1,
-    );
-    const action = { name, host: hostNumber(node, hosts.length) };
-    return phase === 'succeeded' && begin ? { action, ticks: tick - begin.event.tick } : [];
-  });
-  return timed.sort((a, b) => b.ticks - a.ticks)[0];
-}
 
 /** Whether the row would crash the hosts at the points of their timers. */
 export function needsTimers(row: Row): boolean {
