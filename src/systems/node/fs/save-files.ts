@@ -9,12 +9,12 @@ import { createInitialFiles } from './initial-files.ts';
 
 /** Implements `ProgramInspector.saveFiles` for the files in memory. */
 export function saveFiles(
-  { kernel, serviceFolder }: ServiceProcess,
+  { kernel, serviceFolder, loop }: ServiceProcess,
   target: string,
   entries?: readonly unknown[],
 ): void {
   const current = entries === undefined ? HostFiles.find(kernel)?.tree : undefined;
-  const tree = current ?? createInitialFiles(serviceFolder, () => {});
+  const tree = current ?? createInitialFiles(serviceFolder, loop.node.epochMs, () => {});
   if (current === undefined)
     for (const change of readChanges(entries ?? kernel.disk.saved)) tree.apply(change);
   saveNode(tree.root, target);
