@@ -14,7 +14,7 @@ include src/build.mk
 # A copy of the sources without the tests still builds.
 -include test/tests.mk test/soak.mk
 
-.PHONY: all test test-real test-arm64 $(suite-goals) times soak site package pack docs screenshots lint format bench clean help
+.PHONY: all test test-real test-all test-arm64 $(suite-goals) times soak site package pack docs screenshots lint format bench clean help
 
 all: Application ## build ./Application (the default); `make lint` checks the types
 
@@ -24,8 +24,11 @@ test: $(if $(findstring browser,$(FILE)),dist/.site) $(if $(findstring package,$
 test-real: Application dist/.tests dist/.site dist/.packed ## run the slow tests, and those with real commands, clusters, Redis and Chromium
 	@$(call run-tests,real)
 
-times: dist/.tests ## copy the times of the last test, test-real and lint into test/times.tsv
-	@node dist/test/write-times.js $(wildcard $(patsubst %,dist/batches/%/times,lint test-real test))
+test-all: Application dist/.tests dist/.site dist/.packed ## run the tests of lint, test and test-real together, as CI does
+	@$(call run-tests,tidy computing real)
+
+times: dist/.tests ## copy the times of the last lint, test, test-real and test-all into test/times.tsv
+	@node dist/test/write-times.js $$(ls -tr $(patsubst %,dist/batches/%/times,lint test test-real test-all) 2>/dev/null)
 
 test-arm64: Application dist/.tests dist/tracers/aarch64/pace $(arm-image)/root.img ## run tests of real programs on an emulated Arm machine
 	@$(call require-tracers,dist/tracers/aarch64/pace)

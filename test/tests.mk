@@ -1,7 +1,7 @@
 # The rules behind the Makefile's targets for tests and lint.
 
 # The runner knows the suites, and refuses any other name.
-suite-goals := $(filter-out test-real test-arm64,$(filter test-%,$(MAKECMDGOALS)))
+suite-goals := $(filter-out test-real test-all test-arm64,$(filter test-%,$(MAKECMDGOALS)))
 # Takes suites of test/suites.ts.
 run-tests = sh test/run-tests.sh $@ $(or $(FILE),$(1))
 
