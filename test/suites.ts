@@ -18,22 +18,22 @@ export const SUITES: readonly Suite[] = [
   {
     name: 'race',
     folders: ['runner/search/race', 'runner/search/explore', 'runner/search/flow'],
-    batchSize: 4,
+    batchSize: 8,
   },
   {
     name: 'cli',
     folders: ['cli', 'runner/open', 'runner/search/sweep', 'systems/protocol/load', 'systems/sandbox/load'],
-    batchSize: 8,
+    batchSize: 16,
   },
   {
     name: 'store',
     folders: ['store/client', 'store/server', 'store/torture'],
-    batchSize: 8,
+    batchSize: 16,
     mostlyWaits: true,
   },
   { name: 'package', folders: ['package'], batchSize: 8 },
-  { name: 'programs', folders: ['corpus', 'systems/native', 'systems/servers'], batchSize: 8 },
-  { name: 'services', folders: ['systems/node', 'systems/services', 'systems/transports'], batchSize: 16 },
+  { name: 'programs', folders: ['corpus', 'systems/native', 'systems/servers'], batchSize: 16 },
+  { name: 'services', folders: ['systems/node', 'systems/services', 'systems/transports'], batchSize: 24 },
   { name: 'browser', folders: ['browser'], batchSize: 8 },
   { name: 'mutants', folders: ['mutants'], batchSize: 8 },
   { name: 'arm64', folders: ['arm64'], batchSize: 100 },
@@ -48,7 +48,7 @@ export const REAL_SUITES = SUITES.map(({ name }) => name).filter(
 );
 
 const MAX_QUICK_CPU_MS = 1000;
-/** A longer batch could be left to one core at the end, and each further batch costs the start of a worker. */
+/** A longer batch could be left to one core at the end. Each further batch loads the simulator, in 2 to 3 s of CPU time. */
 const MAX_BATCH_MS = 600_000;
 
 /** The name of a file decides, as in `follow.cli.test.ts`, or else its folder, or else its cost. */
@@ -69,7 +69,13 @@ export function listBatches(files: readonly string[], costs: Costs): readonly (r
         .flatMap((suite) => splitSuite(suite, files, costs))
         .sort((a, b) => sumElapsed(b, costs) - sumElapsed(a, costs)),
     )
-    .flatMap((batches) => batches.map((batch, index) => ({ batch, place: index / batches.length })))
+    .flatMap((batches) =>
+      batches.map((batch, index) => ({
+        batch,
+        // The share of the time that has passed at its start. By their number, most batches start near the end.
+        place: sumElapsed(batches.slice(0, index).flat(), costs) / (sumElapsed(batches.flat(), costs) || 1),
+      })),
+    )
     .sort((a, b) => a.place - b.place)
     .map(({ batch }) => batch);
 }
