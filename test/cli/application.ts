@@ -11,6 +11,11 @@ export const testcases = join(repositoryRoot, 'testcases');
 /** All tests share their prepared databases, and leave the user's own cache alone. */
 export const ORRERY_CACHE = join(repositoryRoot, 'dist/test-cache');
 
+/** The environment in which a short simulation takes less CPU time. */
+export const SHORT_RUNS = {
+  NODE_OPTIONS: `--require ${JSON.stringify(join(repositoryRoot, 'test/cli/short-run-flags.cjs'))}`,
+};
+
 export interface CommandResult {
   readonly status: number | null;
   readonly stdout: string;
@@ -28,7 +33,7 @@ export function runApplication(
   const { status, stdout, stderr } = spawnSync(application, args, {
     cwd,
     encoding: 'utf8',
-    env: { PATH, ORRERY_CACHE, ...environment },
+    env: { PATH, ORRERY_CACHE, ...SHORT_RUNS, ...environment },
     timeout,
   });
   return { status, stdout, stderr };

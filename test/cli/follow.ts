@@ -5,7 +5,7 @@ import test from 'ava';
 import { must } from '../../src/base/lib/assert.ts';
 import { LESS_INLINING } from '../less-inlining.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
-import type { CommandResult } from './application.ts';
+import { type CommandResult, SHORT_RUNS } from './application.ts';
 
 /** The arguments of a command, the folder that it runs in, and additions to its environment. */
 export interface CommandLine {
@@ -41,7 +41,7 @@ function start(): ChildProcess {
   const script = join(repositoryRoot, 'dist/test/cli/relay.js');
   const child = spawn(process.execPath, [LESS_INLINING, script], {
     stdio: ['pipe', 'pipe', 'inherit'],
-    env: { PATH },
+    env: { PATH, ...SHORT_RUNS },
   });
   createInterface(child.stdout).on('line', (line) => {
     must(pending.shift(), 'a pending command').resolve(JSON.parse(line) as CommandResult);

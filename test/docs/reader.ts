@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { chmodSync, cpSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { application, testcases } from '../cli/application.ts';
+import { application, SHORT_RUNS, testcases } from '../cli/application.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 
 /** What a script has printed, and how it ended. */
@@ -95,7 +95,7 @@ export class Reader {
       this.#firstPort === undefined
         ? {}
         : { ORRERY_PORT: String(this.#firstPort), ORRERY_AT: `127.0.0.1:${this.#firstPort}` };
-    return { PATH: `${join(this.#folder, 'bin')}:${PATH}`, HOME: this.#folder, ...ports };
+    return { PATH: `${join(this.#folder, 'bin')}:${PATH}`, HOME: this.#folder, ...SHORT_RUNS, ...ports };
   }
 
   #atFreePorts(text: string): string {

@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import { APPLICATION_FILE } from '../../../../src/base/os/home.ts';
 import type { RaceSchedule } from '../../../../src/sim/scenario/race-schedule.ts';
+import { SHORT_RUNS } from '../../../cli/application.ts';
 import { writeProject } from '../../../systems/services/run-project.ts';
 
 const COUNTER = {
@@ -66,7 +67,11 @@ ${first} await send("${path}");`,
   );
   const cwd = dirname(file);
   const run = (...words: string[]) =>
-    spawnSync(process.execPath, [APPLICATION_FILE, ...words], { cwd, encoding: 'utf8' });
+    spawnSync(process.execPath, [APPLICATION_FILE, ...words], {
+      cwd,
+      encoding: 'utf8',
+      env: { ...process.env, ...SHORT_RUNS },
+    });
   return { cwd, run, read: (name: string) => readFileSync(join(cwd, name), 'utf8') };
 }
 
