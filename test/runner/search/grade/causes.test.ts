@@ -12,7 +12,8 @@ function createProject(t, store, faults, expect = '') {
   const folder = temporaryFolder(t);
   const write = (file, text) => writeFileSync(join(folder, file), text);
   const run = async (line) => {
-    const { status, stdout, stderr } = await follow(`${line} --workers 1`.split(' '), folder);
+    const coverage = /^grade (?!.*--coverage)/.test(line) ? ' --no-coverage' : '';
+    const { status, stdout, stderr } = await follow(`${line} --workers 1${coverage}`.split(' '), folder);
     return `${stderr}${stdout} status ${status}`.replaceAll(/\s+/g, ' ');
   };
   write('store.js', store);
@@ -23,7 +24,13 @@ function createProject(t, store, faults, expect = '') {
     }),
   );
   const readTable = () => JSON.parse(readFileSync(join(folder, 'out/grade/a/grade.json'), 'utf8')).stores[0];
-  return { folder, write, run, readTable, grade: () => run('grade a.yaml --seeds 1') };
+  return {
+    folder,
+    write,
+    run,
+    readTable,
+    grade: (flags = '') => run(`grade a.yaml --seeds 1 ${flags}`.trim()),
+  };
 }
 
 test.serial(
@@ -48,14 +55,14 @@ test.serial(
     t.is(readDigest(`out/grade/a/${retried}`), readDigest(file), 'the first retry is the very same run');
 
     write('store.js', 'throw new Error("no configuration")');
-    const broken = await grade();
+    const broken = await grade('--coverage');
     t.regex(broken, /no configuration.* fails in another way \(an error.*: a write is.* no fault was tried/);
     t.notRegex(broken, /writes kept|has had no run/);
 
     write('store.js', LOG_STORE.replace('process.env.SYNC', 'true'));
     rmSync(join(folder, file));
     t.regex(
-      await grade(),
+      await grade('--rows promised'),
       /is missing, damaged.* not seen in \d runs: a write is acknowledged before.* status 0/,
     );
     t.notRegex(readFileSync(join(folder, 'out/grade/a/findings.json'), 'utf8'), /unsynced/);
@@ -110,14 +117,17 @@ setInterval(() => fs.writeFileSync('state', '{}'), 130);`;
 
 test.serial('a loss that the scenario expects is called that in the verdict', async (t) => {
   const { grade } = createProject(t, LOG_STORE, 'crash', 'expect: { acknowledged-writes: broken }');
-  t.regex(await grade(), /Limits of the design.* passed: .* as the scenario expects: lost writes.* status 0/);
+  t.regex(
+    await grade('--rows no-fault,crash-all,own-rounds'),
+    /Limits of the design.* passed: .* as the scenario expects: lost writes.* status 0/,
+  );
 });
 
 test.serial(
   'data in memory is one limit of the design, and explore --near repeats the faults of its row',
   async (t) => {
     const { grade, run, readTable } = createProject(t, LOG_STORE.replace('fs.writeSync', ''), 'kill');
-    const said = await grade();
+    const said = await grade('--rows no-fault,kill-all,crash-all,own-rounds');
     t.regex(
       said,
       /Limits of the design: \(1\) the data is only in memory.* are killed \(1\); all hosts lose power.* was acknowledged by db1.* status 1/,
