@@ -3,7 +3,8 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import test, { type ExecutionContext } from 'ava';
 import { eventually, SimulationError, simulate } from '../../../../src/api/index.ts';
-import { runApplication, temporaryFolder, testcases } from '../../../cli/application.ts';
+import { temporaryFolder, testcases } from '../../../cli/application.ts';
+import { follow } from '../../../cli/follow.ts';
 import { IS_SOAK } from '../../../soak.ts';
 import { writeProject } from '../../../systems/services/run-project.ts';
 
@@ -25,9 +26,9 @@ process.exit(0);`;
 const SCENARIO =
   'services: { server: { file: server.mjs, port: 80 } }\nclients: { client: { file: client.mjs, after: server } }';
 
-function explore(t: ExecutionContext, client: string, ...flags: string[]) {
+async function explore(t: ExecutionContext, client: string, ...flags: string[]) {
   const folder = dirname(writeProject(t, SCENARIO, { 'server.mjs': SERVER, 'client.mjs': client }));
-  return { folder, ...runApplication(['explore', 'orrery.yaml', '--workers', '1', ...flags], folder) };
+  return { folder, ...(await follow(['explore', 'orrery.yaml', '--workers', '1', ...flags], folder)) };
 }
 
 /** Without a limit, a search ends only after a hundred random runs without news. */
@@ -38,8 +39,8 @@ function findSaved(folder: string): string {
   return join(folder, 'out/explore/orrery', name);
 }
 
-test('a correct client passes, and the search says what it covered', (t) => {
-  const { status, stdout } = explore(t, createClient('send();'), ...limitRuns(100));
+test('a correct client passes, and the search says what it covered', async (t) => {
+  const { status, stdout } = await explore(t, createClient('send();'), ...limitRuns(100));
   t.is(status, 0, stdout);
   t.regex(
     stdout,
@@ -47,9 +48,9 @@ test('a correct client passes, and the search says what it covered', (t) => {
   );
 });
 
-test('a forgotten call is one failure, shrunk to a scenario that shows it, with any number of workers', (t) => {
+test('a forgotten call is one failure, shrunk to a scenario that shows it, with any number of workers', async (t) => {
   const runs = IS_SOAK ? '60' : '30';
-  const { status, stdout, folder } = explore(t, createClient(''), '--runs', runs);
+  const { status, stdout, folder } = await explore(t, createClient(''), '--runs', runs);
   t.is(status, 1);
   t.regex(
     stdout,
@@ -61,27 +62,27 @@ test('a forgotten call is one failure, shrunk to a scenario that shows it, with 
     readFileSync(saved, 'utf8'),
     /faults:\n {2}- \{ aim: \{ reply: any, client: client1, server: server1 \}, do: reset \}\nexpect/,
   );
-  t.is(runApplication([saved], folder).status, 1);
-  const inWorkers = runApplication(['explore', 'orrery.yaml', '--workers', '2', '--runs', runs], folder);
+  t.is((await follow([saved], folder)).status, 1);
+  const inWorkers = await follow(['explore', 'orrery.yaml', '--workers', '2', '--runs', runs], folder);
   t.is(inWorkers.stdout, stdout);
-  runApplication(['explore', 'orrery.yaml', '--workers', '1', '--runs', '1'], folder);
+  await follow(['explore', 'orrery.yaml', '--workers', '1', '--runs', '1'], folder);
   t.is(findSaved(folder), saved, 'a search without the failure keeps its file');
 });
 
-test('explore and sweep report a failure as JSON and JUnit, and accept it by its key', (t) => {
+test('explore and sweep report a failure as JSON and JUnit, and accept it by its key', async (t) => {
   const runs = IS_SOAK ? '20' : '6';
   const flags = ['--json', '--junit', 'result.xml'];
-  const { stdout, folder } = explore(t, createClient(''), '--runs', runs, ...flags);
+  const { stdout, folder } = await explore(t, createClient(''), '--runs', runs, ...flags);
   const read = (name: string) => readFileSync(join(folder, name), 'utf8');
   const [{ key }] = JSON.parse(stdout).findings;
   t.is(read('out/explore/orrery.json'), stdout);
   t.true(read('result.xml').includes(`name="${key}"><failure`));
-  const rerun = (...words: string[]) =>
+  const rerun = async (...words: string[]) =>
     JSON.parse(
-      runApplication([...words, '--workers', '1', '--accepted', 'known.txt', ...flags], folder).stdout,
+      (await follow([...words, '--workers', '1', '--accepted', 'known.txt', ...flags], folder)).stdout,
     );
   writeFileSync(join(folder, 'known.txt'), key);
-  t.like(rerun('explore', 'orrery.yaml', '--runs', runs), {
+  t.like(await rerun('explore', 'orrery.yaml', '--runs', runs), {
     verdict: 'undecided',
     findings: [{ key, isAccepted: true }],
   });
@@ -89,7 +90,7 @@ test('explore and sweep report a failure as JSON and JUnit, and accept it by its
     join(folder, 'client.mjs'),
     createClient('').replace('exit(0)', 'exit(Math.random() < 0.5 ? 1 : 0)'),
   );
-  const swept = rerun('sweep', 'orrery.yaml', '--seeds', '8');
+  const swept = await rerun('sweep', 'orrery.yaml', '--seeds', '8');
   const [
     {
       failure,
@@ -98,49 +99,52 @@ test('explore and sweep report a failure as JSON and JUnit, and accept it by its
   ] = swept.testcases[0].groups;
   t.is(swept.verdict, 'broken');
   writeFileSync(join(folder, 'known.txt'), failure);
-  t.is(rerun('sweep', 'orrery.yaml', '--seeds', '8').verdict, 'holds');
+  t.is((await rerun('sweep', 'orrery.yaml', '--seeds', '8')).verdict, 'holds');
   t.regex(read('result.xml'), /failures="0" errors="0" skipped="1"/);
   t.is(
-    rerun('sweep', 'orrery.yaml', '--seeds', `${seed}..${seed}`).verdict,
+    (await rerun('sweep', 'orrery.yaml', '--seeds', `${seed}..${seed}`)).verdict,
     'undecided',
     'no seed has passed',
   );
 });
 
-test('a client that gives up is found by a long outage, which is shrunk to what it takes', (t) => {
-  const { stdout, folder } = explore(t, createClient('if (failures < 8) send();'), '--runs', '40');
+test('a client that gives up is found by a long outage, which is shrunk to what it takes', async (t) => {
+  const { stdout, folder } = await explore(t, createClient('if (failures < 8) send();'), '--runs', '40');
   t.regex(stdout, /never settles/);
   const [, ms] = /for: (\d+)/.exec(readFileSync(findSaved(folder), 'utf8')) ?? [];
   t.true(Number(ms) > 6000 && Number(ms) < 8000, ms);
 });
 
-test('a bug that needs a second fault during the recovery is found', (t) => {
+test('a bug that needs a second fault during the recovery is found', async (t) => {
   const client = createClient(
     "if (failures === 1 || socket.bytesRead === 0 && !globalThis.wasOpen) send(); globalThis.wasOpen = false; socket.on('connect', () => (globalThis.wasOpen = true));",
   );
-  t.regex(explore(t, client, ...limitRuns(60)).stdout, /never settles.*\n +when .*\n +and /);
+  t.regex((await explore(t, client, ...limitRuns(60))).stdout, /never settles.*\n +when .*\n +and /);
 });
 
-test('a search that is cut short, or has nothing to aim at, does not pass', (t) => {
-  const short = explore(t, createClient('send();'), '--runs', '3');
+test('a search that is cut short, or has nothing to aim at, does not pass', async (t) => {
+  const short = await explore(t, createClient('send();'), '--runs', '3');
   t.is(short.status, 2);
   t.regex(short.stdout, /undecided: the budget ended/);
-  const idle = explore(t, '');
+  const idle = await explore(t, '');
   t.is(idle.status, 2);
   t.regex(idle.stdout, /no fault could be aimed/);
 });
 
-test('the status of a client is a failure, unless it is to be ignored', (t) => {
+test('the status of a client is a failure, unless it is to be ignored', async (t) => {
   const client = `import net from 'node:net';
 net.connect(80, 'server').on('error', () => process.exit(1)).on('data', () => process.exit(0)).write('#ping');`;
-  const strict = explore(t, client, '--runs', '5');
+  const strict = await explore(t, client, '--runs', '5');
   t.is(strict.status, 1);
   t.regex(strict.stdout, /--ignore-status/);
-  t.is(explore(t, client, '--ignore-status').status, 0);
+  t.is((await explore(t, client, '--ignore-status')).status, 0);
 });
 
-test('a flag of the search of packets chooses that search', (t) => {
-  t.regex(explore(t, createClient('send();'), '--deviations', '0').stdout, /0 deviations +1 schedule/);
+test('a flag of the search of packets chooses that search', async (t) => {
+  t.regex(
+    (await explore(t, createClient('send();'), '--deviations', '0')).stdout,
+    /0 deviations +1 schedule/,
+  );
 });
 
 test('simulate explores the faults of a test, and says how to repeat a failure', async (t) => {
@@ -176,71 +180,68 @@ for (const name of readdirSync(join(testcases, 'services')).filter((file) => fil
   const path = join(testcases, 'services', name);
   const text = readFileSync(path, 'utf8');
   if (!text.includes('always: holds') || (!IS_SOAK && !SAMPLES.test(name))) continue;
-  test.serial(`${name} has no failure under explore`, (t) => {
+  test.serial(`${name} has no failure under explore`, async (t) => {
     const budget = IS_SOAK ? ['--time', '24h'] : ['--runs', '8', '--workers', '1'];
-    const { status, stdout } = runApplication(
-      ['explore', path, ...budget],
-      temporaryFolder(t),
-      {},
-      1_200_000,
-    );
+    const { status, stdout } = await follow(['explore', path, ...budget], temporaryFolder(t));
     t.regex(stdout, /points, no failure/);
     t.notRegex(stdout, /undecided: (?!the budget)/);
     t.is(status, IS_SOAK ? 0 : 2);
   });
 }
 
-test('a search in which hangs could not be judged does not pass', (t) => {
+test('a search in which hangs could not be judged does not pass', async (t) => {
   const scenario = `${SCENARIO.replace('{ server:', '{ other: { file: server.mjs, port: 80 }, server:')}
 faults: [{ at: 0, crash: other1 }]\nend: 3000`;
   const folder = dirname(writeProject(t, scenario, { 'server.mjs': SERVER, 'client.mjs': createClient('') }));
-  const { status, stdout } = runApplication(['explore', 'orrery.yaml', '--workers', '1'], folder);
+  const { status, stdout } = await follow(['explore', 'orrery.yaml', '--workers', '1'], folder);
   t.is(status, 2);
   t.regex(stdout, /undecided: exercised: a fault never ends/);
 });
 
-test('an optional fault of the scenario that never happens does not count against the search', (t) => {
+test('an optional fault of the scenario that never happens does not count against the search', async (t) => {
   const scenario = `${SCENARIO}\nfaults: [{ aim: { reply: any, nth: 1000 }, do: reset, optional: true }]`;
   const files = { 'server.mjs': SERVER, 'client.mjs': createClient('send();') };
   const folder = dirname(writeProject(t, scenario, files));
-  const { status, stdout } = runApplication(['explore', 'orrery.yaml', '--runs', '60'], folder);
+  const { status, stdout } = await follow(
+    ['explore', 'orrery.yaml', '--workers', '1', '--runs', '60'],
+    folder,
+  );
   t.is(status, 0, stdout);
   t.regex(stdout, /the budget ended before all second faults were tried/);
 });
 
-function exploreScenario(t: ExecutionContext, extra: string, client: string, runs: number) {
+async function exploreScenario(t: ExecutionContext, extra: string, client: string, runs: number) {
   const folder = dirname(
     writeProject(t, `${SCENARIO}\n${extra}`, { 'server.mjs': SERVER, 'client.mjs': client }),
   );
   return {
     folder,
-    ...runApplication(['explore', 'orrery.yaml', '--workers', '1', '--runs', String(runs)], folder),
+    ...(await follow(['explore', 'orrery.yaml', '--workers', '1', '--runs', String(runs)], folder)),
   };
 }
 
-test('a client that never gets through does not pass', (t) => {
+test('a client that never gets through does not pass', async (t) => {
   const client = "import net from 'node:net'; net.connect(81, 'server').on('error', () => {});";
-  const { status, stdout, folder } = exploreScenario(t, '', client, 10);
+  const { status, stdout, folder } = await exploreScenario(t, '', client, 10);
   t.regex(
-    runApplication(['orrery.yaml'], folder).stdout,
+    (await follow(['orrery.yaml'], folder)).stdout,
     /client1 has succeeded without talking to any service/,
   );
   t.is(status, 2);
   t.regex(stdout, /undecided: client1 reaches no service even without faults/);
 });
 
-test('points after heal are counted, and leave the search undecided if only the swarm has set it', (t) => {
+test('points after heal are counted, and leave the search undecided if only the swarm has set it', async (t) => {
   const client = `import net from 'node:net';
 const call = () => net.connect(80, 'server').on('error', () => {}).end('#ping').resume();
 call();
 setTimeout(() => fetch('http://server/late').catch(() => {}).then(() => process.exit(0)), 4000);
 setTimeout(() => process.exit(0), 5000);`;
-  const [swarm, stated] = ['swarm: true\nend: 9000', 'heal: 3000\nend: 9000'].map((extra) =>
-    exploreScenario(t, extra, client, 60),
-  );
-  t.regex(swarm?.stdout ?? '', /undecided: the swarm heals at 3000 ms by default/);
-  t.regex(stated?.stdout ?? '', /no fault was tried at \d+ more points?, after heal/);
-  t.deepEqual([swarm?.status, stated?.status], [2, 0]);
+  const swarm = await exploreScenario(t, 'swarm: true\nend: 9000', client, 60);
+  const stated = await exploreScenario(t, 'heal: 3000\nend: 9000', client, 60);
+  t.regex(swarm.stdout, /undecided: the swarm heals at 3000 ms by default/);
+  t.regex(stated.stdout, /no fault was tried at \d+ more points?, after heal/);
+  t.deepEqual([swarm.status, stated.status], [2, 0]);
 });
 
 /** A client that wants one reply, and calls again a while after its connection has broken. */
@@ -253,38 +254,38 @@ const call = () => net.connect(80, 'server').on('error', () => {}).on('data', ()
 setTimeout(call, 500);
 setInterval(() => {}, 1e6);`;
 
-test('an eventually gets the time to recover from a fault, also beyond the end', (t) => {
-  const { stdout } = exploreScenario(t, 'end: 2000', createPatientClient(20_000), 60);
+test('an eventually gets the time to recover from a fault, also beyond the end', async (t) => {
+  const { stdout } = await exploreScenario(t, 'end: 2000', createPatientClient(20_000), 60);
   t.regex(stdout, /(\d+) of \1 points, no failure/);
 });
 
-test('a failed eventually is shrunk to a scenario that the fixed program passes', (t) => {
-  const { stdout, folder } = exploreScenario(t, 'end: 2000', createPatientClient(1e9), 5);
+test('a failed eventually is shrunk to a scenario that the fixed program passes', async (t) => {
+  const { stdout, folder } = await exploreScenario(t, 'end: 2000', createPatientClient(1e9), 5);
   t.regex(stdout, /FAILS .* eventually a reply arrives/);
-  const run = () => {
-    const { stdout, stderr } = runApplication([findSaved(folder)], folder);
+  const run = async () => {
+    const { stdout, stderr } = await follow([findSaved(folder)], folder);
     return stdout + stderr;
   };
-  t.regex(run(), /never became true/);
+  t.regex(await run(), /never became true/);
   writeFileSync(join(folder, 'client.mjs'), createPatientClient(20_000));
-  t.regex(run(), /passed: 2\/2 expectations met/);
+  t.regex(await run(), /passed: 2\/2 expectations met/);
 });
 
-test('a client with a wrong name does not pass beside one that works', (t) => {
+test('a client with a wrong name does not pass beside one that works', async (t) => {
   const scenario = SCENARIO.replace('{ client:', '{ lost: { file: lost.mjs, after: server }, client:');
   const lost = "import net from 'node:net'; net.connect(80, 'sever').on('error', () => {});";
   const files = { 'server.mjs': SERVER, 'client.mjs': createClient('send();'), 'lost.mjs': lost };
   const folder = dirname(writeProject(t, scenario, files));
-  const { stdout } = runApplication(['explore', 'orrery.yaml', '--workers', '1', '--runs', '1'], folder);
+  const { stdout } = await follow(['explore', 'orrery.yaml', '--workers', '1', '--runs', '1'], folder);
   t.regex(stdout, /undecided: lost1 reaches no service/);
 });
 
-test('the eventually of a host that is paused at the end is checked after the pause', (t) => {
+test('the eventually of a host that is paused at the end is checked after the pause', async (t) => {
   const scenario = `${SCENARIO}\nend: 2000\nexpect: { no-hang: holds }
 faults: [{ aim: { reply: any }, do: pause, host: client1, for: 5000 }]`;
   const client = createPatientClient(1).replace('() => isDone);', '() => false);');
   const folder = dirname(writeProject(t, scenario, { 'server.mjs': SERVER, 'client.mjs': client }));
-  t.regex(runApplication(['orrery.yaml'], folder).stderr, /never became true/);
+  t.regex((await follow(['orrery.yaml'], folder)).stderr, /never became true/);
 });
 
 test('the eventually of a test function gets the time to recover too', async (t) => {

@@ -6,27 +6,27 @@ import { runInMacrotask } from '../../../../src/base/os/run-in-macrotask.ts';
 import { identifyRun } from '../../../../src/runner/explain/identity/failures.ts';
 import { formatShrinking } from '../../../../src/runner/report/terminal/finding.ts';
 import { shrink } from '../../../../src/runner/shrink/shrink.ts';
-import { runApplication } from '../../../cli/application.ts';
+import { follow } from '../../../cli/follow.ts';
 import { writeProject } from '../../../systems/services/run-project.ts';
 import { CLUSTER_FILES, formatCluster, loadCluster } from '../../../systems/services/small-cluster.ts';
 
 const countLines = (text: string) => text.trimEnd().split('\n').length;
 
-test('a finding is small, and after an edit its pass leads to a search that tells a fix from none', (t) => {
+test('a finding is small, and after an edit its pass leads to a search that tells a fix from none', async (t) => {
   const text = `services: { db: { file: store.js, port: 80, env: { NO_SYNC: db1 } } }
 workload: { adapter: client.js, clients: 2 }
 swarm: { rounds: 1, failover: 300, faults: [crash, pause] }`;
   const folder = dirname(writeProject(t, text, CLUSTER_FILES));
-  const run = (words: string) => runApplication(words.split(' '), folder);
-  const search = run('explore orrery.yaml --runs 2 --workers 1').stdout;
+  const run = (words: string) => follow(words.split(' '), folder);
+  const search = (await run('explore orrery.yaml --runs 2 --workers 1')).stdout;
   t.regex(search, /failure 1 is shrunk from \d\d faults and \d+ operations to 1 fault /);
   const [, file = ''] = /explain (\S+)/.exec(search) ?? [];
   const saved = readFileSync(join(folder, file), 'utf8');
   t.true(countLines(saved) <= 30, saved);
   t.notRegex(saved, /profile|retries|converge|number:/);
-  t.true(run(file).stdout.includes(`digest     ${/digest: "?(\w+)/.exec(saved)?.[1]}`));
+  t.true((await run(file)).stdout.includes(`digest     ${/digest: "?(\w+)/.exec(saved)?.[1]}`));
 
-  const { stdout: long } = run(file.replace('orrery/', 'orrery.unshrunk/'));
+  const { stdout: long } = await run(file.replace('orrery/', 'orrery.unshrunk/'));
   t.is(countLines(long), 60);
   t.is(long.match(/was acknowledged/g)?.length, 1);
   t.true(countLines(readFileSync(join(folder, /more lines are in (.*)/.exec(long)?.[1] ?? ''), 'utf8')) > 60);
@@ -37,28 +37,28 @@ swarm: { rounds: 1, failover: 300, faults: [crash, pause] }`;
       CLUSTER_FILES['store.js'].replace("!(env.NO_SYNC ?? '').includes(me)", condition),
     );
   edit('!isRestarted');
-  const pass = run(file);
+  const pass = await run(file);
   t.is(pass.status, 0);
   const command = `${/does not show a fix.* (explore .*)\n/s.exec(pass.stdout)?.[1]} --runs 10 --workers 1`;
-  const again = run(command);
+  const again = await run(command);
   t.is(again.status, 1);
   t.regex(again.stdout, /showed in 1 of 2 runs; before, it showed in 1 of 2/);
   t.is(readFileSync(join(folder, file), 'utf8'), saved);
-  t.regex(run(`sweep ${file} --seeds 1 --workers 1`).stdout, /does not show a fix/);
+  t.regex((await run(`sweep ${file} --seeds 1 --workers 1`)).stdout, /does not show a fix/);
   writeFileSync(join(folder, 'mild.yaml'), text.replace('crash, ', ''));
-  const mild = run(`explore mild.yaml --near ${file} --runs 3 --workers 1`);
+  const mild = await run(`explore mild.yaml --near ${file} --runs 3 --workers 1`);
   t.is(mild.status, 0, mild.stdout);
   t.regex(mild.stderr, /allows fewer faults/);
   edit('isRestarted ? process.exit(1) : true');
-  t.regex(run(file).stdout, /The finding had another failure.*\n.*--near/);
+  t.regex((await run(file)).stdout, /The finding had another failure.*\n.*--near/);
   edit('true');
-  const fixed = run(command);
+  const fixed = await run(command);
   t.is(fixed.status, 0, fixed.stdout);
   t.regex(fixed.stdout, /showed in 0 of 10 runs/);
-  t.regex(run('explore orrery.yaml --near orrery.yaml').stderr, /has no field finding/);
+  t.regex((await run('explore orrery.yaml --near orrery.yaml')).stderr, /has no field finding/);
 });
 
-test('without rounds, a search near a finding tries its seed and its faults first', (t) => {
+test('without rounds, a search near a finding tries its seed and its faults first', async (t) => {
   const text = 'services: { web: { file: web.js, port: 80 } }\nclients: { c: { file: c.js } }\nend: 1000';
   const folder = dirname(
     writeProject(t, text, {
@@ -67,10 +67,10 @@ test('without rounds, a search near a finding tries its seed and its faults firs
       'c.js': `const post = () => fetch('http://web/', { method: 'POST' }); post().catch(post).catch(() => {});`,
     }),
   );
-  const explore = (flags: string) =>
-    runApplication(`explore orrery.yaml --workers 1 ${flags}`.split(' '), folder).stdout;
-  const [, file] = /explain (\S+always\S+)/.exec(explore('--seed 652 --runs 20')) ?? [];
-  t.regex(explore(`--near ${file} --runs 20`), /showed in 1 of 2 runs/);
+  const explore = async (flags: string) =>
+    (await follow(`explore orrery.yaml --workers 1 ${flags}`.split(' '), folder)).stdout;
+  const [, file] = /explain (\S+always\S+)/.exec(await explore('--seed 652 --runs 20')) ?? [];
+  t.regex(await explore(`--near ${file} --runs 20`), /showed in 1 of 2 runs/);
 });
 
 function shrinkCluster(t: ExecutionContext, text: string, files: object, runs: number, onKept?) {
@@ -147,14 +147,14 @@ test('the last faults move to another host, if the early ones have only given a 
   });
 });
 
-test('the pass of a finding that was shrunk from listed faults shows no fix either', (t) => {
+test('the pass of a finding that was shrunk from listed faults shows no fix either', async (t) => {
   const text = `${formatCluster('NO_SYNC: db1').replace('hosts: 3', 'hosts: 1')}\nbaseline: false`;
   const folder = dirname(writeProject(t, text, CLUSTER_FILES));
-  const run = (words: string) => runApplication(words.split(' '), folder).stdout;
-  run('shrink orrery.yaml --runs 3 --out small.yaml');
+  const run = async (words: string) => (await follow(words.split(' '), folder)).stdout;
+  await run('shrink orrery.yaml --runs 3 --out small.yaml');
   writeFileSync(join(folder, 'store.js'), CLUSTER_FILES['store.js'].replace('env.NO_SYNC', 'undefined'));
-  t.regex(run('small.yaml'), /does not show a fix.* sweep orrery\.yaml\n/s);
-  t.regex(runApplication(['explore', 'orrery.yaml', '--near', 'small.yaml'], folder).stderr, /use sweep/);
+  t.regex(await run('small.yaml'), /does not show a fix.* sweep orrery\.yaml\n/s);
+  t.regex((await follow(['explore', 'orrery.yaml', '--near', 'small.yaml'], folder)).stderr, /use sweep/);
 });
 
 const LONE_HOST = `services: { db: { file: store.js, port: 80, actions: { compact: { call: refuse } } } }
@@ -166,24 +166,23 @@ const LONE_FILES = {
   'client.js': `${CLUSTER_FILES['client.js']} exports.refuse = () => false;`,
 };
 
-test('a search near a finding does not repeat a listed fault that the scenario has lost', (t) => {
+test('a search near a finding does not repeat a listed fault that the scenario has lost', async (t) => {
   const text = `${LONE_HOST}\nswarm: { rounds: 1, failover: 300, faults: [pause], actions: [] }`;
   const folder = dirname(
     writeProject(t, `${text}\nfaults: [{ at: 600, crash: db1, disk: lost, until: 700 }]`, LONE_FILES),
   );
-  const explore = (words: string) =>
-    runApplication(`explore ${words} --workers 1 --runs 3`.split(' '), folder);
-  const [, file] = /explain (\S+)/.exec(explore('orrery.yaml').stdout) ?? [];
-  t.notRegex(explore(`orrery.yaml --near ${file}`).stderr, /allows fewer faults/);
+  const explore = (words: string) => follow(`explore ${words} --workers 1 --runs 3`.split(' '), folder);
+  const [, file] = /explain (\S+)/.exec((await explore('orrery.yaml')).stdout) ?? [];
+  t.notRegex((await explore(`orrery.yaml --near ${file}`)).stderr, /allows fewer faults/);
   writeFileSync(join(folder, 'fair.yaml'), text);
-  const fair = explore(`fair.yaml --near ${file}`);
+  const fair = await explore(`fair.yaml --near ${file}`);
   t.regex(fair.stderr, /allows fewer faults/);
   t.regex(fair.stdout, /showed in 0 of 3 runs/);
 });
 
-test('without rounds too, a search doubts an action that never succeeds', (t) => {
+test('without rounds too, a search doubts an action that never succeeds', async (t) => {
   const text = `${LONE_HOST}\nfaults: [{ at: 300, action: compact, host: db1 }]`;
   const folder = dirname(writeProject(t, text, LONE_FILES));
-  const { stdout } = runApplication('explore orrery.yaml --workers 1 --runs 2'.split(' '), folder);
+  const { stdout } = await follow('explore orrery.yaml --workers 1 --runs 2'.split(' '), folder);
   t.regex(stdout, /no run reached a success of the action compact/);
 });

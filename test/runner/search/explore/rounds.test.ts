@@ -10,6 +10,7 @@ import { withRoundsPlan } from '../../../../src/runner/search/explore/rounds/pla
 import type { Trial } from '../../../../src/runner/search/explore/trial.ts';
 import type { Tactics } from '../../../../src/sim/scenario/rounds/scripts.ts';
 import { runApplication, temporaryFolder } from '../../../cli/application.ts';
+import { follow } from '../../../cli/follow.ts';
 import { writeRaftScenario } from '../../../corpus/raft/raft-store.ts';
 import { needs, TRACER } from '../../../needs.ts';
 import { writeProject } from '../../../systems/services/run-project.ts';
@@ -48,9 +49,9 @@ async function improvise(t: ExecutionContext, text: string, tactics = TACTICS, f
   };
 }
 
-function explore(t: ExecutionContext, text: string, runs: number, workers = 1) {
+async function explore(t: ExecutionContext, text: string, runs: number, workers = 1) {
   const folder = dirname(writeProject(t, text, CLUSTER_FILES));
-  const { status, stdout } = runApplication(
+  const { status, stdout } = await follow(
     ['explore', 'orrery.yaml', '--json', '--runs', `${runs}`, '--workers', `${workers}`],
     folder,
   );
@@ -79,19 +80,19 @@ test('a workload without new keys gets no additional operations', async (t) => {
   t.deepEqual((await improvise(t, withRounds('', 'once: 0'))).probes, []);
 });
 
-test('a correct store passes with the kinds of faults that it names, with any number of workers', (t) => {
+test('a correct store passes with the kinds of faults that it names, with any number of workers', async (t) => {
   const text = withRounds('faults: [kill]');
-  const report = explore(t, text, 5);
+  const report = await explore(t, text, 5);
   t.like(report, { status: 0, rounds: { aimedRuns: 3, plainRuns: 1 } });
   t.deepEqual(
     new Set(Object.keys(report.rounds.tested.faults).map((name) => name.split(' ')[0])),
     new Set(['kill']),
   );
-  t.deepEqual(explore(t, text, 5, 2), report);
+  t.deepEqual(await explore(t, text, 5, 2), report);
 });
 
-test('a search that has tried no fault is undecided', (t) => {
-  t.like(explore(t, withRounds(), 1), { status: 2, verdict: 'undecided' });
+test('a search that has tried no fault is undecided', async (t) => {
+  t.like(await explore(t, withRounds(), 1), { status: 2, verdict: 'undecided' });
 });
 
 test('an operation of the scenario can take the way of the workload, and its key is read back', async (t) => {
