@@ -151,8 +151,9 @@ test('a secret that a colour divides is masked in what a program prints and thro
   t.notRegex(printed + Object.values(filesIn(join(folder, 'out'))), /hush|\[31m/);
 });
 
-test('the lines that explain quotes keep their secrets masked, even where a line is cut', (t) => {
-  const talk = `for (const length of [0, 150]) console.log('x'.repeat(length), process.env.A);`;
+test('the lines that explain quotes keep secrets and passwords of URLs masked, even where a line is cut', (t) => {
+  const talk = `for (const length of [0, 150]) console.log('x'.repeat(length), process.env.A);
+console.log('y'.repeat(135), 'redis://admin:hunter2hunter2hunter2@db');`;
   const folder = writeProject(t, {
     'a.yaml': ROUNDS.replace('port:', 'envFile: .env, port:'),
     'store.js': STORE + talk,
@@ -161,12 +162,7 @@ test('the lines that explain quotes keep their secrets masked, even where a line
   const { stdout } = runApplication(['explain', 'a.yaml', '--time', '0'], folder);
   t.regex(stdout, /\| +\*\*\*.*\| x+ \*\*\*…/s);
   t.notRegex(stdout, /hush/);
-});
-
-test('the password of a URL is masked where a quoted line is cut within it', (t) => {
-  const talk = `console.log('x'.repeat(135), 'redis://admin:hunter2hunter2hunter2@db');`;
-  const folder = writeProject(t, { 'a.yaml': ROUNDS, 'store.js': STORE + talk });
-  t.regex(runApplication(['explain', 'a.yaml', '--time', '0'], folder).stdout, /admin:\*\*\*…/);
+  t.regex(stdout, /admin:\*\*\*…/);
 });
 
 test('grade recognizes a single log by its records', (t) => {

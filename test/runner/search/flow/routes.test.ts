@@ -106,8 +106,13 @@ serial('a key names the declared route, also when saved, and the key with the sl
       clients: { user: { command: 'curl -fsX POST app/ponds/lily/visits' } },
     }),
     'openapi.yaml': 'openapi: 3.1.0\npaths: { "/ponds/{slug}/visits": { post: {} } }',
-    'server.cjs': `const redis = new (require('ioredis'))({ host: 'redis' });
-      require('http').createServer(async (_, response) => response.end(await redis.set('n', +(await redis.get('n')) + 1))).listen(80)`,
+    // Each of the five commands would bundle and load a package for Redis anew.
+    'server.cjs': `async function call(...words) {
+        const socket = require('net').connect(6379, 'redis');
+        socket.write(['*' + words.length, ...words.flatMap((word) => ['$' + word.length, word]), ''].join('\\r\\n'));
+        return String(await require('events').once(socket, 'data').finally(() => socket.end())).split('\\r\\n')[1];
+      }
+      require('http').createServer(async (_, response) => response.end(await call('SET', 'n', String(+(await call('GET', 'n')) + 1)))).listen(80)`,
   });
   const race = () => run('race', '--quick', '--workers', '1');
   const output = race();
