@@ -2,7 +2,17 @@
  * A preload for the commands that simulate, and for their workers. In the few seconds that they run in a test, V8's
  * optimizing compiler would take over a third of their CPU time.
  */
-const SIMULATING = ['sweep-worker', 'explain', 'explore', 'grade', 'race', 'shrink'];
+const SIMULATING = [
+  'sweep-worker',
+  'explain',
+  'explore',
+  'flow',
+  'grade',
+  'init',
+  'race',
+  'replay',
+  'shrink',
+];
 const FLAGS = ['--max-inlined-bytecode-size-cumulative=100', '--interrupt-budget=500000'];
 
 // V8 rejects a code cache under other flags, so they are set after the bundle has been loaded.
