@@ -1,19 +1,10 @@
 import test from 'ava';
 import { temporaryFolder } from '../cli/application.ts';
-import { followPage, needsPorts } from './follow-page.ts';
-import { pages, readPage } from './pages.ts';
+import { declarePages } from './declare-pages.ts';
+import { followPage } from './follow-page.ts';
 import { Reader } from './reader.ts';
 
-/** Pages that run a cluster are followed by `make test-real`, in test/store/server. */
-const quick = pages.filter((path) => !needsPorts(readPage(path)));
-
-for (const path of quick) {
-  test(`whoever follows ${path} sees what it shows`, async (t) => {
-    const page = readPage(path);
-    const reader = new Reader(temporaryFolder(t));
-    t.is(await followPage(page, reader), page, "'make docs' puts outputs right");
-  });
-}
+declarePages('others');
 
 test('an output that a page shows wrongly, or a script that ends otherwise, is found when planted', async (t) => {
   const reader = new Reader(temporaryFolder(t));

@@ -1,0 +1,3 @@
+import { declarePages } from './declare-pages.ts';
+
+declarePages('guides');
