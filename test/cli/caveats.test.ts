@@ -16,10 +16,10 @@ const STORE = formatServer(
 
 for (const [command, json, page] of [
   ['run --report', 'out/orrery/1/result.json', 'out/orrery/1/report.html'],
-  ['sweep --seeds 2', 'out/sweep/orrery/summary.json'],
-  ['explore --runs 6', 'out/explore/orrery.json'],
+  ['sweep --seeds 2 --workers 1', 'out/sweep/orrery/summary.json'],
+  ['explore --runs 6 --workers 1', 'out/explore/orrery.json'],
   [
-    `grade --seeds 1${IS_SOAK ? '' : ' --rows promised'}`,
+    `grade --seeds 1 --workers 1 --no-coverage${IS_SOAK ? '' : ' --rows promised'}`,
     'out/grade/orrery/grade.json',
     'out/grade/orrery/index.html',
   ],

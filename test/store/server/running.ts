@@ -13,12 +13,14 @@ const TIMEOUT_MS = 180_000;
 
 /** Polls until `check` returns something. @throws after a timeout */
 export async function until<T>(what: string, check: () => Promise<T | undefined>): Promise<T> {
-  const deadline = performance.now() + TIMEOUT_MS;
+  const start = performance.now();
   for (;;) {
     const found = await check();
     if (found !== undefined) return found;
-    if (performance.now() > deadline) throw new Error(`waited in vain for ${what}`);
-    await new Promise((resolve) => setTimeout(resolve, 25));
+    const waitedMs = performance.now() - start;
+    if (waitedMs > TIMEOUT_MS) throw new Error(`waited in vain for ${what}`);
+    // Each check costs CPU time in two processes, so a long wait checks less often.
+    await new Promise((resolve) => setTimeout(resolve, Math.min(100, 25 + waitedMs / 20)));
   }
 }
 
