@@ -7,8 +7,10 @@ import { findTimers } from '../../src/runner/baseline/find-timers.ts';
 import { loadTestcase } from '../../src/runner/open/load.ts';
 import { dropSnapshots } from '../../src/runner/run/snapshots.ts';
 import { runGraded } from '../../src/runner/search/grade/graded-run.ts';
+import { createCrashPoint } from '../../src/sim/nemesis/tried-points.ts';
 import { temporaryFolder } from '../cli/application.ts';
 import { needs, TRACER } from '../needs.ts';
+import { toCall } from '../sim/nemesis/mock-cluster.ts';
 import { writeScenario } from './stores.ts';
 
 function load(t, store, bug, edit = (text) => text, code = '') {
@@ -82,5 +84,23 @@ needs(TRACER, 'curl').serial(
     const { play } = load(t, 'purges', 'purge-skipped-at-start', onlyAtThird);
     const { failures } = await play({ action: { name: 'purge', host: 2 }, ticks: 50 }, [], true);
     t.regex(failures[0].text, /one on db1 and db2, another on db3/);
+  },
+);
+
+needs(TRACER, 'curl').serial(
+  'with a majority up, the host that does the work of an action is killed',
+  async (t) => {
+    const code = `let purgeCount = 0;
+if (isLeader) setInterval(() => {
+  if (entries.filter(({ key }) => !key).length === purgeCount) return;
+  purgeCount = entries.filter(({ key }) => !key).length;
+  fs.writeFileSync('marker', 'x');
+}, 50);
+if (!fs.existsSync('marker')) fs.writeFileSync('marker', 'x');`;
+    const { play } = load(t, 'purges', 'no-bug', undefined, code);
+    const work = { action: { name: 'purge', host: 2 }, ticks: 100 };
+    const points = [{ ...createCrashPoint(toCall('truncate marker after write log')), waitTicks: 100 }];
+    const { grade } = await play(work, points, true);
+    t.like(grade.rare.points, [{ tried: ['kill'] }]);
   },
 );

@@ -13,6 +13,8 @@ export class CrashPointWatch {
   readonly points: Map<string, CrashPoint>;
   /** For each point of this run: when it was first passed, and how often by each host. */
   readonly passes = new Map<string, { readonly firstTick: number; readonly counts: Map<number, number> }>();
+  /** The host that has last passed each point. */
+  readonly lastHosts = new Map<string, number>();
   /** Writes to these have no call, and so no point. */
   readonly mappedFiles = new Set<string>();
   /** Whether this run goes on with the points of an earlier one. */
@@ -104,6 +106,7 @@ export class CrashPointWatch {
     if (!isStopping && !this.#isRecovering(host)) [point.isOfRecovery, point.isOfShutdown] = [false, false];
     this.points.set(name, point);
     this.passes.set(name, passes);
+    this.lastHosts.set(name, host);
     this.#lastTicks.set(point, this.#context.tick);
   }
 }

@@ -23,7 +23,7 @@ export interface Stage {
 
 /** The stage of one search for crash points, which ends these hosts until this tick. */
 export interface CrashStage extends Stage {
-  readonly hosts: readonly number[];
+  hosts: readonly number[];
   readonly lastTick: number;
   /** The hosts that wait at a point for the others. */
   readonly stopped: Set<number>;

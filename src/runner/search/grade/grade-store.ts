@@ -194,11 +194,14 @@ export class StoreGrading {
         (row.begunCount < seedCount && !this.rows[0]?.hasFailed));
     await this.#search((cause) => cause.findUnrepeated(rows));
     // The likeliest rows get a run before the long ones with crash points.
+    const hasAction = rows.some(({ situation }) => situation.hasQuickAction);
+    const isFirst = (row: Row): boolean =>
+      FIRST_ROWS.includes(row.situation.name) || (hasAction && row.needsShortRun);
     await this.#runEach(
-      rows.filter((row) => FIRST_ROWS.includes(row.situation.name) && isDue(row)),
+      rows.filter((row) => isFirst(row) && isDue(row)),
       hasTime,
     );
-    // So does an action, which then gets its kill too.
+    // So does an action. It then gets its kill too, unless a plain restart has just failed.
     for (const count of [0, 1])
       await this.#runEach(
         rows.filter((row) => row.situation.hasQuickAction && row.begunCount === count && isDue(row)),

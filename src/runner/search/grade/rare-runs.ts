@@ -42,7 +42,8 @@ export function planRareRun(
     kinds: row === rows[0] ? [] : [rare.kind],
     plan: { name, attempt: row.begunCount, rare, crashPoints },
   });
-  const listing = row.runs.find(({ rare }) => rare)?.rare;
+  const rareRuns = row.runs.filter(({ rare }) => rare);
+  const listing = (rareRuns.findLast(({ rare }) => !rare?.kind) ?? rareRuns[0])?.rare;
   // The idle run has no checkers, so one with them must show why a server has ended.
   if (row === rows[0])
     return timers?.hasEnded && !listing ? plan({ kind: 'kill', ticks: timers.ticks }, []) : undefined;
@@ -51,7 +52,8 @@ export function planRareRun(
   const kinds = CRASH_KINDS.filter((kind) =>
     work ? mayCrash(kind, rows, limits) : choice.kinds.includes(kind),
   );
-  if (work && !listing) return kinds[0] && plan({ ...work, kind: kinds[0] }, []);
+  if (work && (!listing || (row.lacksActionBeforeCrash && rareRuns.length < MAX_RUNS)))
+    return kinds[0] && plan({ ...work, kind: kinds[0] }, []);
   const usual = new Set([...row.sharedPoints, ...row.crashPoints].map((point) => point.name));
   const found = must(work ? listing : timers, 'points').points.filter((point) => !usual.has(point.name));
   for (const kind of kinds) {
@@ -69,7 +71,9 @@ export function planRareRun(
 
 /** An action must not be blamed for what the crash does alone. */
 function mayCrash(kind: RareWork['kind'], rows: readonly Row[], { kinds }: RoundLimits): boolean {
-  const isSpoiled = ({ situation: { name, isPromised }, isSpoiled }: Row): boolean =>
-    isPromised && isSpoiled && [kind, `${kind}-all`].includes(name);
+  const isSpoiled = ({ situation: { name, isPromised }, isSpoiled, failures }: Row): boolean =>
+    isPromised &&
+    [kind, `${kind}-all`].includes(name) &&
+    (isSpoiled || failures.some(({ column }) => column === 'agreement'));
   return kinds.includes(kind) && !rows.some(isSpoiled);
 }

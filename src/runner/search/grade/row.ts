@@ -130,6 +130,12 @@ export class Row {
     );
   }
 
+  /** Whether its action has been refused in each run that was to end a host after it. */
+  get lacksActionBeforeCrash(): boolean {
+    const runs = this.runs.filter(({ rare }) => rare && this.situation.hasQuickAction);
+    return runs.length > 0 && runs.every(({ rare, action }) => !rare?.kind && !action);
+  }
+
   /** Saved faults that have passed had restarts without crash points too. */
   get needsShortRun(): boolean {
     const isUseful = !this.#calm?.hasFailed && (this.repeats.length === 0 || this.hasFailed);
@@ -311,6 +317,7 @@ export class Row {
     const [name, { reason = 'it was not begun' } = {}] =
       Object.entries(actions).find(([, { succeeded }]) => situation.plan && succeeded === 0) ?? [];
     if (name !== undefined) return `the action ${name} has not succeeded: ${reason}`;
+    if (this.lacksActionBeforeCrash) return 'the action has not succeeded in any run with a crash';
     if (this.#calm && Object.keys({ ...faults, ...actions }).length === 0) return 'no fault took effect';
     if (this.#wasIdle && this.#scenario.roundLimits?.busy?.hasBursts) return 'no burst took effect';
     const diskGap = findDiskGap(situation, this.runs);

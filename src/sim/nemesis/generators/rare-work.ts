@@ -118,7 +118,8 @@ class RareWorkSearch {
   }
 
   *#tryPoints(): Ticks {
-    const { context, crashPoints, lastTick } = this.#crasher.stage;
+    const { stage } = this.#crasher;
+    const { context, crashPoints, lastTick } = stage;
     const [{ kind }, missed] = [this.#round, new Set<CrashPoint>()];
     for (;;) {
       yield* this.#write();
@@ -137,7 +138,10 @@ class RareWorkSearch {
       this.#startAction();
       const names = aims.map(({ name }) => name);
       const isHit = yield* this.#crasher.try(names, form, extendWait(findLongestWait(aims), context.limits));
-      for (const aim of isHit ? [] : aims) missed.add(aim);
+      // Where only one host may fail, another may do the work, such as the leader to which it is forwarded.
+      const [worker] = names.flatMap((name) => crashPoints.lastHosts.get(name) ?? []);
+      if (!isHit && worker && !stage.hosts.includes(worker)) stage.hosts = [worker];
+      else for (const aim of isHit ? [] : aims) missed.add(aim);
       this.#crasher.acceptWeak(() => true);
     }
   }

@@ -18,7 +18,7 @@ function mockRow(plans, more = () => ({})) {
     const { rare, crashPoints } = plan;
     if (!rare) return { action: ACTION };
     plans.push(`${name} [${kinds}] ${crashPoints.length}`);
-    if (crashPoints.length === 0) return { rare: { points: POINTS }, ...more() };
+    if (crashPoints.length === 0) return { rare: { points: POINTS }, action: ACTION, ...more() };
     const next = crashPoints.find(({ tried }) => tried.length === 0);
     const tried = [rare.kind === 'kill' ? 'kill' : 'lost'];
     return { rare: { kind: rare.kind, points: [...crashPoints, { ...next, tried, hasStoppedAll: true }] } };
@@ -54,6 +54,19 @@ test('an action that stops its server gets no crash', async (t) => {
 test('an action is not blamed for what a power failure does alone', async (t) => {
   const { plans } = await gradeAction('faults: [kill, crash]', { results: { 'crash-all': LOST } });
   t.deepEqual(plans, ['[kill] 0', '[kill] 2', '[kill] 2']);
+});
+
+test('an action is not blamed for a state that differs after any kill of one host', async (t) => {
+  const results = { kill: { failures: [failure('convergence')] } };
+  t.deepEqual((await gradeAction('faults: [kill], majority: true', { results })).plans, []);
+});
+
+test('an action that is refused before each kill is tried again, and then undecided', async (t) => {
+  const plans: string[] = [];
+  const refused = mockRow(plans, () => ({ action: undefined, rare: { points: [] } }));
+  const { row } = await gradeAction('faults: [kill]', { results: { 'action-compact': refused } });
+  t.is(plans.length, 3);
+  t.regex(row['action-compact'].cells.writes.reason, /has not succeeded in any run with a crash/);
 });
 
 test('only promised rows crash at the points of timers, and the verdict gives the time', async (t) => {
