@@ -62,7 +62,7 @@ export function explainCluster(
   const proof = reruns && tellReruns(reruns, story.lines);
   err.clearProgress();
   const isAlike = witness.events[0]?.tick === whole.witness.events[0]?.tick;
-  const cutLine = `the run also fails without its later faults, so the rest tells that shorter run${isAlike ? '' : `: ${witness.why}`}`;
+  const cutLine = `the run also fails without its later faults, so this report shows the shorter run${isAlike ? '' : `: ${witness.why}`}`;
   const results = [...(cut ? [cutLine] : []), ...(proof?.lines ?? [])].flatMap((line) =>
     wrapText(`– ${line}`, '  ', '    '),
   );

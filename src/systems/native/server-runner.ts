@@ -53,9 +53,13 @@ export class ServerRunner {
       new ServerCommand(line, project, tracer.path, { mayBeBuilt, limits, date, beside });
     const service = plan.role === undefined ? plan.service : undefined;
     this.#command = new ServerCommand(words, project, tracer.path, { mayBeBuilt, limits, date, service });
-    const actionCommands = Object.values(plan.actions ?? {}).flatMap(listCommands);
-    for (const line of actionCommands.concat(plan.state ?? []))
-      if (!/^\S*\$\{/.test(line)) this.checkCommand(line);
+    const commands = Object.entries({
+      actions: Object.values(plan.actions ?? {}).flatMap(listCommands),
+      state: [plan.state ?? []].flat(),
+    });
+    for (const [field, lines] of commands)
+      for (const line of lines)
+        if (!/^\S*\$\{/.test(line)) this.checkCommand(line, `services.${plan.service}.${field}: `);
     this.#preparedFolder =
       prepareWords && getPreparedFolder(this.#createCommand(prepareWords), words, { files, env });
   }
@@ -75,10 +79,10 @@ export class ServerRunner {
   }
 
   /** @throws ProgramError if there is no such program */
-  checkCommand(command: string): void {
+  checkCommand(command: string, prefix = ''): void {
     const error = catchError(ProgramError, () => this.#createCommand(splitCommand(command)));
     if (error instanceof ProgramError)
-      throw new ProgramError([error.message, adviseOnShell(command) ?? []].flat().join('; '));
+      throw new ProgramError([prefix + error.message, adviseOnShell(command) ?? []].flat().join('; '));
   }
 
   #openHost(options: ServerOptions): ServerHost {

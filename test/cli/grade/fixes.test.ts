@@ -79,7 +79,7 @@ test('explain cuts a run that is still whole, and its commands lead to the cut r
   const crashes = [200, 500, 800].map((at) => `{ at: ${at}, crash: all, unsynced: lost, until: ${at + 50} }`);
   const { run, read } = createProject(t, LOG_STORE, `timeFrom: ready\nheal: 1000\nfaults: [${crashes}]`);
   const { stdout } = run('explain orrery.yaml');
-  t.regex(stdout, /failed: .*tells that shorter run.*passes if/s);
+  t.regex(stdout, /failed: .*shows the shorter run.*passes if/s);
   t.is(countCrashes(read('out/orrery/1/cut.yaml')), 1);
   t.regex(stdout, /replay out\/orrery\/1\/cut\.yaml .*--step/);
 });

@@ -120,6 +120,7 @@ function collectQuotes(
   const starts = new Map(restarts.toReversed().map(({ hosts, to }) => [hosts[0], to?.tick]));
   const [kinds, banner] = [new Map<string, Quote>(), new Set<string>()];
   const kindCounts = new Map<string, number>();
+  const peerNames = new Set(servers.map((host) => createWording(run.scenario).name(host)));
   const endFromTick = isStuck ? (run.events.at(-1)?.tick ?? 0) - END_MS : Infinity;
   let isStarting = true;
   for (const event of run.events) {
@@ -135,7 +136,9 @@ function collectQuotes(
     if (isStarting || !servers.includes(host) || !isOfScene) continue;
     const text = readLine(event.note.text);
     const distance = Math.min(Math.abs(tick - moment), isOfStart ? sinceStart : Infinity);
-    const kind = `${host} ${isOfEnd} ${maskVaryingWords(text)}`;
+    // A count must not add up the lines about different peers.
+    const peer = text.split(/[^\w-]/).find((word) => peerNames.has(word));
+    const kind = `${host} ${isOfEnd} ${peer} ${maskVaryingWords(text)}`;
     const known = kinds.get(kind);
     // Routine lines must not use up the room of errors, of a start, or of another host.
     const group = `${host} ${isOfStart} ${isOfEnd} ${reportsTrouble(text)}`;
@@ -175,6 +178,8 @@ export function quoteExchange(
   const { name } = createWording(scenario);
   const servers = listServerHosts(scenario);
   const fromTick = (events.find(({ kind }) => kind === 'recovery-began')?.tick ?? Infinity) - NEAR_MS;
+  // What has stopped in the first half of the recovery time does not repeat at its end.
+  const middleTick = (fromTick + (events.at(-1)?.tick ?? 0)) / 2;
   const links = new Map<string, { client: number; server: number; last?: Message }>();
   const messages: Message[] = [];
   for (const event of sockets) {
@@ -195,13 +200,15 @@ export function quoteExchange(
     if (link.last.bytes.length < MAX_READ_LENGTH) link.last.bytes += event.bytes;
   }
   return [...groupBy(messages.slice(-MAX_KINDS), ({ route }) => route)].flatMap(([route, all]) => {
-    const texts = all.flatMap(({ bytes }) => readMessage(bytes) || []);
-    const alike =
-      findMax(
-        [...groupBy(texts, (text) => maskVaryingWords(text)).values()],
-        (a, b) => a.length - b.length,
-      ) ?? [];
-    return alike.length < MIN_REPEATS ? [] : `${route} | ${formatQuote(alike.at(-1) ?? '', alike.length)}`;
+    const texts = all
+      .map(({ bytes, tick }) => ({ tick, text: readMessage(bytes) }))
+      .filter(({ text }) => text);
+    const kinds = [...groupBy(texts, ({ text }) => maskVaryingWords(text)).values()];
+    const lasting = kinds.filter((kind) => kind.some(({ tick }) => tick >= middleTick));
+    const alike = findMax(lasting, (a, b) => a.length - b.length) ?? [];
+    return alike.length < MIN_REPEATS
+      ? []
+      : `${route} | ${formatQuote(alike.at(-1)?.text ?? '', alike.length)}`;
   });
 }
 

@@ -96,7 +96,9 @@ function formatFate(call: FileCall, isKill: boolean): string {
     case 'synced':
       return 'synced';
     case 'stored':
-      return call.event.kind === 'write' ? 'not synced, but written back or cut off since' : 'on the disk';
+      return call.event.kind === 'write'
+        ? 'not synced; the kernel has stored it since, or it was truncated'
+        : 'on the disk';
     case 'kept':
       return isKill ? 'kept' : 'kept, though not synced';
     case 'torn':

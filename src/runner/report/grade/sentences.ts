@@ -52,7 +52,7 @@ function describeUrgent({ rows }: StoreTable): string {
 function describeUptime({ uptimeMs }: StoreTable): string {
   if (uptimeMs === undefined) return '';
   const [minutes, seconds] = [Math.floor(uptimeMs / 60_000), Math.max(1, Math.floor(uptimeMs / 1000))];
-  return `; the store ran for ${minutes > 1 ? `${minutes} min` : `${seconds} s`} without a restart, so slower timers were not tested`;
+  return `; the store idled for ${minutes > 1 ? `${minutes} min` : `${seconds} s`} without a restart, so slower timers were not tested`;
 }
 
 /** A pass must not hide the failures beside it. */

@@ -106,6 +106,12 @@ if (size) values.clear(), setTimeout(console.log, 700, 'cannot reach the archive
   );
 });
 
+test('lines that name different hosts are counted apart', async (t) => {
+  const start = `if (isRestarted && me === 'db1') for (const peer of ['db2', 'db2', 'db3']) console.log('rejected by ' + peer + ':81')`;
+  const { output } = (await run(t, formatCluster({ start, loads: false }))).evidence;
+  t.regex(output.join('\n'), /rejected by db2:81 \(2 of this kind\)\n.*rejected by db3:81$/);
+});
+
 test('a replacing rename without a sync says that the loss depends on the file system', async (t) => {
   const save = (flush) =>
     LOG_STORE.replace(
@@ -138,6 +144,12 @@ test('only messages of text that repeat are quoted, without the framing of HTTP'
   t.deepEqual(
     quoteExchange({ scenario: parse({}).build(1, {}), events, sockets: [...connects, ...turns] }, 2),
     ['db1 → db2 | {"from":7} (3 of this kind)', 'db1 ← db2 | 409 {"want":3} (3 of this kind)'],
+  );
+  const longer = [...events, { kind: 'recovery-ended', tick: 60_000 }];
+  t.deepEqual(
+    quoteExchange({ scenario: parse({}).build(1, {}), events: longer, sockets: [...connects, ...turns] }, 2),
+    [],
+    'messages that have stopped long before the end are not quoted',
   );
 });
 

@@ -76,7 +76,7 @@ test('only promised rows crash at the points of timers, and the verdict gives th
     { swarm: 'faults: [kill]', timers: { ticks: 16_400, points: POINTS, hasEnded: false } },
   );
   t.deepEqual(plans, ['kill-all [kill] 2', 'kill-all [kill] 2']);
-  t.regex(describeVerdict(table), /ran for 16 s without a restart, so slower timers were not tested$/);
+  t.regex(describeVerdict(table), /idled for 16 s without a restart, so slower timers were not tested$/);
 });
 
 test('a server that ends while it idles gets a run with checkers, and without faults', async (t) => {
