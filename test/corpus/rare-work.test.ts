@@ -60,12 +60,13 @@ for (const [title, code, isEnd] of [
 needs(TRACER, 'curl').serial(
   'a compaction has points of its own, and a kill there loses writes',
   async (t) => {
-    const { play } = load(t, 'chores', 'log-compacted-in-place');
+    const code = `setInterval(() => log > firstLog && !fs.existsSync('once') && fs.mkdirSync('once'), 10);`;
+    const { play } = load(t, 'chores', 'log-compacted-in-place', undefined, `const firstLog = log;${code}`);
     const work = { action: { name: 'compact', host: 1 }, ticks: 50 };
     const { grade, failures } = await play(work, []);
     t.deepEqual(failures, []);
     t.true(listNames(grade.rare.points).includes('truncate log after write log'));
-    t.false(listNames(grade.rare.points).includes('write end of log after write end of log'));
+    t.notRegex(listNames(grade.rare.points).join(), /write end of log after write end of log|once/);
     t.like((await play(work, grade.rare.points.slice(0, 1))).failures, [{ checker: 'acknowledged-writes' }]);
   },
 );

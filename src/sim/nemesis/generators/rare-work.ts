@@ -111,6 +111,10 @@ class RareWorkSearch {
       yield* context.wait(until, hasFailed);
       if (hasFailed()) continue;
       this.#host = host;
+      // No later run could reach what only the first action does, such as creating a folder.
+      const repeated = crashPoints.listPassedSince(startTick);
+      for (const point of crashPoints.isContinued ? [] : crashPoints.listRarePoints())
+        if (!repeated.includes(point)) delete point.waitTicks;
       break;
     }
     for (const [name, { firstTick }] of crashPoints.isContinued ? [] : crashPoints.passes)
