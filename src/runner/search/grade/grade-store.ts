@@ -191,7 +191,7 @@ export class StoreGrading {
       (row.begunCount === 0 ||
         row.needsRun ||
         row.rareRun !== undefined ||
-        (row.begunCount < seedCount && !this.rows[0]?.hasFailed));
+        (row.begunCount - row.rareCount < seedCount && !this.rows[0]?.hasFailed));
     await this.#search((cause) => cause.findUnrepeated(rows));
     // The likeliest rows get a run before the long ones with crash points.
     const hasAction = rows.some(({ situation }) => situation.hasQuickAction);

@@ -130,6 +130,11 @@ export class Row {
     );
   }
 
+  /** Its runs around an action or a timer have little load, so they do not replace the seeds that were asked for. */
+  get rareCount(): number {
+    return this.runs.filter(({ rare }) => rare).length;
+  }
+
   /** Whether its action has been refused in each run that was to end a host after it. */
   get lacksActionBeforeCrash(): boolean {
     const runs = this.runs.filter(({ rare }) => rare && this.situation.hasQuickAction);

@@ -25,11 +25,11 @@ function mockRow(plans, more = () => ({})) {
   };
 }
 
-async function gradeAction(swarm, { action = 'compact', results = {} } = {}) {
+async function gradeAction(swarm, { action = 'compact', results = {}, options = {} } = {}) {
   const plans: string[] = [];
   const table = await grade(
     { 'action-compact': mockRow(plans), ...results },
-    { swarm, service: `hosts: 3, actions: { compact: ${action} }` },
+    { swarm, options, service: `hosts: 3, actions: { compact: ${action} }` },
   );
   return { ...table, plans: plans.map((plan) => plan.replace('action-compact ', '')) };
 }
@@ -40,6 +40,12 @@ test('an action gets one kill, and then each promised crash until every call is 
   t.true(remarks.includes('during the action compact, hosts are killed at 2 of 2 crash points'));
   t.regex(remarks.join('\n'), /hosts lose power at 0 of 2 crash points;.*; 2 of 2 calls had a crash$/m);
   t.deepEqual(row['action-compact'].crashPoints.calls, { tried: ['truncate log', 'sync log'], untried: [] });
+});
+
+test('the crashes around an action do not use up its seeds', async (t) => {
+  const { grading, plans } = await gradeAction('faults: [kill]', { options: { seedCount: 3 } });
+  t.is(plans.length, 3);
+  t.is(grading.rows.find(({ situation }) => situation.name === 'action-compact').runs.length, 6);
 });
 
 test('an action gets no crash that the scenario does not promise', async (t) => {
