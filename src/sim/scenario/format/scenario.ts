@@ -38,6 +38,7 @@ export function toFileFields(scenario: Scenario, style: FileStyle): Fields {
   const healAct = scenario.acts.find((act) => isHealAct(act, scenario));
   const joins = toJoinEntries(scenario);
   const faultActs = scenario.acts.filter((act) => !networkActs.includes(act) && act !== healAct);
+  const needsBaseline = scenario.hosts.some(({ process }) => process?.state !== undefined);
   const hostNames = listHostNames(scenario);
   const faults = toEntries(faultActs, isReadable).map((entry) => renameHosts(entry, hostNames));
   const wantedByChecker = Object.fromEntries(expectations.map(({ checker, wanted }) => [checker, wanted]));
@@ -73,7 +74,9 @@ export function toFileFields(scenario: Scenario, style: FileStyle): Fields {
     recovery: scenario.recoveryTicks,
     responses: scenario.workload && scenario.responses,
     baseline:
-      hasServices && scenario.recoveryTicks !== undefined ? toBaselineField(scenario.baseline) : undefined,
+      hasServices && scenario.recoveryTicks !== undefined
+        ? toBaselineField(scenario.baseline) || needsBaseline
+        : undefined,
     expect: expectations.length === 0 ? undefined : wantedByChecker,
     finding: scenario.finding,
     remarks: remarks.length === 0 ? undefined : remarks,
