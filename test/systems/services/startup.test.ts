@@ -72,8 +72,9 @@ clients:
 
 for (const [faults, setup, runCount] of [
   ['{ at: 10, crash: all, until: 20 }, { at: 30, crash: all, until: 40 }', true, 1],
-  ['{ at: 10, restart: seed1 }, { at: 30, restart: seed1, disk: lost }', true, 1],
-  ['{ at: 10, crash: seed1, until: 20 }', 'rerun', 2],
+  ['{ at: 10, restart: [app1, seed1] }, { at: 30, restart: all, disk: lost }', true, 1],
+  ['{ at: 10, restart: seed1 }', true, 2],
+  ['{ at: 10, rolling-restart: { every: 600, down: 10 } }', 'rerun', 2],
 ] as const)
   test(`a client with setup: ${setup} runs ${runCount} times under ${faults}`, async (t) => {
     const { log, seen } = await runProject(

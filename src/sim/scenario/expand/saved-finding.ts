@@ -32,6 +32,8 @@ const CHANGED_DEFAULTS = {
   setup: { since: '0.11.0', looksOlder: looksSaved },
 } satisfies Record<string, ChangedDefault>;
 
+const RESTARTING_FAULTS = ['restart', 'crash', 'kill'];
+
 export function hasOldDefault(file: ScenarioFile, name: keyof typeof CHANGED_DEFAULTS): boolean {
   const { since, looksOlder }: ChangedDefault = CHANGED_DEFAULTS[name];
   return file.savedBy === undefined ? looksOlder?.(file) === true : toNumber(file.savedBy) < toNumber(since);
@@ -39,8 +41,18 @@ export function hasOldDefault(file: ScenarioFile, name: keyof typeof CHANGED_DEF
 
 /** Like `planServices`, but an earlier finding states its old default, which it then keeps when it is saved again. */
 export function planSavedServices(file: ScenarioFile): readonly HostPlan[] {
-  const hosts = planServices(file).map((host) => (hasOldDefault(file, 'setup') ? withReruns(host) : host));
+  const hosts = planServices(file).map((host, _, all) =>
+    hasOldDefault(file, 'setup') || isRestartedAlone(file, host, all) ? withReruns(host) : host,
+  );
   return hasOldDefault(file, 'unbuffered') ? hosts.map(withBufferedOutput) : hosts;
+}
+
+/** Such a fault can only mean that the client shall run again. A saved scenario says so with `rerun`. */
+function isRestartedAlone(file: ScenarioFile, { process }: HostPlan, hosts: readonly HostPlan[]): boolean {
+  const isOwn = (number: number): boolean => hosts[number - 1]?.process?.service === process?.service;
+  const isAimed = (entry: Readonly<Record<string, unknown>>): boolean =>
+    RESTARTING_FAULTS.map((kind) => entry[kind]).some((list) => Array.isArray(list) && list.every(isOwn));
+  return process?.role === 'setup' && file.savedBy === undefined && file.faults.some(isAimed);
 }
 
 function withReruns(host: HostPlan): HostPlan {

@@ -68,7 +68,7 @@ const SHELL_SERVICE = 'echo ready; sleep 0.1; echo done';
 
 tracedSerially('a set-up client runs once, and again when a fault needs its host', 'sh -c :', async (t) => {
   const build = loadVariants(createFiles(t, {}), {
-    clients: { migrate: { command: `sh -c 'echo x >>log; sync; wc -l <log'`, setup: true } },
+    clients: { migrate: { command: `sh -c 'echo x >>log; sync; wc -l <log'`, setup: 'rerun' } },
     services: { app: { command: `sh -c '${SHELL_SERVICE}'`, ready: { output: 'ready' } } },
     end: 300,
   });
@@ -86,7 +86,7 @@ tracedSerially(
   async (t) => {
     const folder = createFiles(t, { greeting: 'one\n' });
     const build = loadVariants(folder, {
-      clients: { migrate: { command: 'cat greeting', setup: true } },
+      clients: { migrate: { command: 'cat greeting', setup: 'rerun' } },
       services: { app: { command: `sh -c '${SHELL_SERVICE}'`, ready: { output: 'ready' } } },
       end: 300,
     });
