@@ -222,7 +222,8 @@ test('each run of a row has the next seed and attempt, and the points that are l
     if (name === 'kill-all' && !plan.isShort) tasks.push([seed, plan.attempt, plan.crashPoints?.length]);
     return { failures: [], grade: { ...PASSED, crashPoints } };
   };
-  await grade({}, { options: { graders: [{ runRow }], firstSeed: 7, seedCount: 3, rowNames: ['kill-all'] } });
+  const graders = [{ runRow, findTimers: async () => ({ ticks: 1000, points: [] }) }];
+  await grade({}, { options: { graders, firstSeed: 7, seedCount: 3, rowNames: ['kill-all'] } });
   t.deepEqual(tasks, [
     [7, 0, undefined],
     [8, 1, 1],
