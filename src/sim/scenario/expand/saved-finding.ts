@@ -48,11 +48,11 @@ export function planSavedServices(file: ScenarioFile): readonly HostPlan[] {
 }
 
 /** Such a fault can only mean that the client shall run again. A saved scenario says so with `rerun`. */
-function isRestartedAlone(file: ScenarioFile, { process }: HostPlan, hosts: readonly HostPlan[]): boolean {
-  const isOwn = (number: number): boolean => hosts[number - 1]?.process?.service === process?.service;
+function isRestartedAlone(file: ScenarioFile, host: HostPlan, hosts: readonly HostPlan[]): boolean {
+  const isOwn = (number: number): boolean => hosts[number - 1]?.process?.service === host.process?.service;
   const isAimed = (entry: Readonly<Record<string, unknown>>): boolean =>
     RESTARTING_FAULTS.map((kind) => entry[kind]).some((list) => Array.isArray(list) && list.every(isOwn));
-  return process?.role === 'setup' && file.savedBy === undefined && file.faults.some(isAimed);
+  return host.process?.role === 'setup' && file.savedBy === undefined && file.faults.some(isAimed);
 }
 
 function withReruns(host: HostPlan): HostPlan {
