@@ -90,7 +90,7 @@ test('a set-up client that a fault has cut short runs again', async (t) => {
   const { log } = await runProject(
     t,
     `services: { ${APP} }\nclients: { seed: { file: migrate.js, setup: true } }
-timeFrom: start\nfaults: [{ at: 400, restart: seed1 }]\nend: 1000`,
+timeFrom: start\nfaults: [{ at: 400, restart: all }]\nend: 1000`,
     FILES,
   );
   t.true(log.includes('seed1 prints migrated'));
