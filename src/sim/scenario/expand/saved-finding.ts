@@ -1,7 +1,7 @@
 /** A saved scenario keeps the defaults of the release that wrote it, so that it goes on showing its failure. */
 import type { ScenarioFile } from '../file/scenario-fields.ts';
 import type { HostPlan } from '../scenario.ts';
-import { planServices } from './services.ts';
+import { isRestartedAlone, planServices } from './services.ts';
 
 /** What a saved scenario has in `savedBy`. A test keeps it equal to the version of the package. */
 export const RELEASE = '0.11.0';
@@ -32,8 +32,6 @@ const CHANGED_DEFAULTS = {
   setup: { since: '0.11.0', looksOlder: looksSaved },
 } satisfies Record<string, ChangedDefault>;
 
-const RESTARTING_FAULTS = ['restart', 'crash', 'kill'];
-
 export function hasOldDefault(file: ScenarioFile, name: keyof typeof CHANGED_DEFAULTS): boolean {
   const { since, looksOlder }: ChangedDefault = CHANGED_DEFAULTS[name];
   return file.savedBy === undefined ? looksOlder?.(file) === true : toNumber(file.savedBy) < toNumber(since);
@@ -45,14 +43,6 @@ export function planSavedServices(file: ScenarioFile): readonly HostPlan[] {
     hasOldDefault(file, 'setup') || isRestartedAlone(file, host, all) ? withReruns(host) : host,
   );
   return hasOldDefault(file, 'unbuffered') ? hosts.map(withBufferedOutput) : hosts;
-}
-
-/** Such a fault can only mean that the client shall run again. A saved scenario says so with `rerun`. */
-function isRestartedAlone(file: ScenarioFile, host: HostPlan, hosts: readonly HostPlan[]): boolean {
-  const isOwn = (number: number): boolean => hosts[number - 1]?.process?.service === host.process?.service;
-  const isAimed = (entry: Readonly<Record<string, unknown>>): boolean =>
-    RESTARTING_FAULTS.map((kind) => entry[kind]).some((list) => Array.isArray(list) && list.every(isOwn));
-  return host.process?.role === 'setup' && file.savedBy === undefined && file.faults.some(isAimed);
 }
 
 function withReruns(host: HostPlan): HostPlan {

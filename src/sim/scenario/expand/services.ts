@@ -7,6 +7,8 @@ import type { HostPlan } from '../scenario.ts';
 import { isDatabase, isStandIn, type ProcessPlan, SERVER_PORTS, type StartupPlan } from '../services.ts';
 import { countWorkloadHosts, planWorkloadHost } from './workload-hosts.ts';
 
+const RESTARTING_FAULTS = ['restart', 'crash', 'kill'];
+
 /** Whether the file uses anything that makes hosts wait for each other. */
 export function hasStartup({
   services = {},
@@ -69,6 +71,17 @@ export function planServices(file: ServicesFile): readonly HostPlan[] {
   return [...byName.values(), workload]
     .flat()
     .map((plan, index) => ({ number: index + 1, introducer: index === 0, ...plan }));
+}
+
+/**
+ * Such a fault can only mean that the set-up client shall run again. The whole scenario decides, and a saved one says so with
+ * `rerun`, because shrinking could otherwise turn a restart of all hosts into one that reruns the client.
+ */
+export function isRestartedAlone(file: ScenarioFile, host: HostPlan, hosts: readonly HostPlan[]): boolean {
+  const isOwn = (number: number): boolean => hosts[number - 1]?.process?.service === host.process?.service;
+  const isAimed = (entry: Readonly<Record<string, unknown>>): boolean =>
+    RESTARTING_FAULTS.map((kind) => entry[kind]).some((list) => Array.isArray(list) && list.every(isOwn));
+  return host.process?.role === 'setup' && file.savedBy === undefined && file.faults.some(isAimed);
 }
 
 /** A plan as a file has it. */
