@@ -67,6 +67,7 @@ needs(TRACER, 'curl').serial(
     t.deepEqual(failures, []);
     t.true(listNames(grade.rare.points).includes('truncate log after write log'));
     t.notRegex(listNames(grade.rare.points).join(), /write end of log after write end of log|once/);
+    t.regex(grade.rare.unrepeated.join(), /once/);
     t.like((await play(work, grade.rare.points.slice(0, 1))).failures, [{ checker: 'acknowledged-writes' }]);
   },
 );

@@ -17,6 +17,8 @@ export class CrashPointWatch {
   readonly lastHosts = new Map<string, number>();
   /** Writes to these have no call, and so no point. */
   readonly mappedFiles = new Set<string>();
+  /** The names of the points that an action has reached only the first time. */
+  readonly unrepeated: string[] = [];
   /** Whether this run goes on with the points of an earlier one. */
   readonly isContinued: boolean;
   /** What the disk of each host has reported of the latest crash at a point. */
@@ -75,6 +77,11 @@ export class CrashPointWatch {
 
   listRarePoints(): readonly CrashPoint[] {
     return [...this.points.values()].filter(({ waitTicks }) => waitTicks !== undefined);
+  }
+
+  dropRarePoint(point: CrashPoint): void {
+    delete point.waitTicks;
+    this.unrepeated.push(point.name);
   }
 
   listPassedSince(tick: number): readonly CrashPoint[] {

@@ -35,7 +35,13 @@ export interface Hits {
   readonly mappedFiles?: readonly string[];
   readonly hasShutDown?: boolean;
   /** Only for a run around an action or a timer. One without a `kind` has only listed the points. */
-  readonly rare?: { readonly kind?: RareWork['kind']; readonly points: readonly CrashPoint[] } | undefined;
+  readonly rare?: RareHits | undefined;
+}
+
+interface RareHits {
+  readonly kind?: RareWork['kind'];
+  readonly points: readonly CrashPoint[];
+  readonly unrepeated?: readonly string[];
 }
 
 /** A store that its baseline could not start gets no faults. */
@@ -81,6 +87,7 @@ export class Interpreter implements Stage {
     const rare = work && {
       ...(isContinued && { kind: work.kind }),
       points: this.crashPoints.listRarePoints(),
+      unrepeated: this.crashPoints.unrepeated,
     };
     return {
       scenario: withScripts({ ...scenario, acts: acts.sort((a, b) => a.at - b.at) }, undefined),

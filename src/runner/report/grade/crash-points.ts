@@ -91,8 +91,20 @@ export function describeCrashPoints(rows: readonly Row[], baseline: Baseline | u
   const files = joinSome(mapped, 'other files');
   return [
     ...(counts.length > 0 ? [...counts, ...describeGaps(rows)] : explainNoPoint(rows, baseline)),
+    ...rows.flatMap(describeUnrepeated),
     ...(files ? [`writes through the mapping of ${files} have no system call, and so no crash point`] : []),
   ];
+}
+
+function describeUnrepeated(row: Row): readonly string[] {
+  const counted = [row.sharedPoints, ...listSearches(row).map(({ points }) => points)].flat();
+  const names = [...new Set(row.runs.flatMap(({ rare }) => rare?.unrepeated ?? []))]
+    .filter((name) => !counted.some((point) => point.name === name))
+    .map((name) => `\`${name}\``);
+  const points = joinSome(names, 'other points');
+  return points
+    ? [`no crash was tried at ${points}, which ${row.situation.title} has reached only once`]
+    : [];
 }
 
 function joinSome(names: readonly string[], rest: string): string {

@@ -114,7 +114,7 @@ class RareWorkSearch {
       // No later run could reach what only the first action does, such as creating a folder.
       const repeated = crashPoints.listPassedSince(startTick);
       for (const point of crashPoints.isContinued ? [] : crashPoints.listRarePoints())
-        if (!repeated.includes(point)) delete point.waitTicks;
+        if (!repeated.includes(point)) crashPoints.dropRarePoint(point);
       break;
     }
     for (const [name, { firstTick }] of crashPoints.isContinued ? [] : crashPoints.passes)
