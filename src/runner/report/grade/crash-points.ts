@@ -91,20 +91,22 @@ export function describeCrashPoints(rows: readonly Row[], baseline: Baseline | u
   const files = joinSome(mapped, 'other files');
   return [
     ...(counts.length > 0 ? [...counts, ...describeGaps(rows)] : explainNoPoint(rows, baseline)),
-    ...rows.flatMap(describeUnrepeated),
+    ...describeUnrepeated(rows),
     ...(files ? [`writes through the mapping of ${files} have no system call, and so no crash point`] : []),
   ];
 }
 
-function describeUnrepeated(row: Row): readonly string[] {
-  const counted = [row.sharedPoints, ...listSearches(row).map(({ points }) => points)].flat();
-  const names = [...new Set(row.runs.flatMap(({ rare }) => rare?.unrepeated ?? []))]
-    .filter((name) => !counted.some((point) => point.name === name))
-    .map((name) => `\`${name}\``);
-  const points = joinSome(names, 'other points');
-  return points
-    ? [`no crash was tried at ${points}, which ${row.situation.title} has reached only once`]
-    : [];
+/** A point that any row counts needs no further word. */
+function describeUnrepeated(rows: readonly Row[]): readonly string[] {
+  const counted = new Set(rows.flatMap(listSearches).flatMap(({ points }) => points.map(({ name }) => name)));
+  return rows.flatMap(({ runs, situation: { title } }) => {
+    const names = [...new Set(runs.flatMap(({ rare }) => rare?.unrepeated ?? []))];
+    const points = joinSome(
+      names.flatMap((name) => (counted.has(name) ? [] : `\`${name}\``)),
+      'other points',
+    );
+    return points ? `no crash was tried at ${points}, seen during ${title} but not when it was repeated` : [];
+  });
 }
 
 function joinSome(names: readonly string[], rest: string): string {

@@ -42,12 +42,16 @@ test('an action gets one kill, and then each promised crash until every call is 
   t.deepEqual(row['action-compact'].crashPoints.calls, { tried: ['truncate log', 'sync log'], untried: [] });
 });
 
-test('the report names a point that an action has reached only once', async (t) => {
+test('the report names a point that an action has reached only the first time', async (t) => {
   const rare = { points: POINTS, unrepeated: ['mkdir old after a', POINTS[0].name] };
   const results = { 'action-compact': mockRow([], () => ({ rare })) };
   t.deepEqual(
-    (await gradeAction('faults: [kill]', { results })).remarks.filter((remark) => remark.includes('once')),
-    ['no crash was tried at `mkdir old after a`, which the action compact has reached only once'],
+    (await gradeAction('faults: [kill]', { results })).remarks.filter((remark) =>
+      remark.includes('repeated'),
+    ),
+    [
+      'no crash was tried at `mkdir old after a`, seen during the action compact but not when it was repeated',
+    ],
   );
 });
 
