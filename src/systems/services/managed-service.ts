@@ -18,7 +18,7 @@ import { RestartTimer } from './restart-timer.ts';
 import type { Probe, ServicesCode } from './services-code.ts';
 import { SideCommands } from './side-commands.ts';
 
-export interface ProcessOptions {
+export interface ServiceOptions {
   readonly host: Host;
   readonly code: ServicesCode;
   readonly progress: Progress;
@@ -39,12 +39,12 @@ export interface ProcessOptions {
 /** How many lines of a service's output are quoted if it does not become ready. */
 const QUOTED_LINES = 12;
 
-/** Starts, signals and restarts the process of a service, within one boot of its host. */
-export class ProcessManager {
+/** A service within one boot of its host. Like a process manager, this starts, signals and restarts its process. */
+export class ManagedService {
   protected readonly kernel: Kernel;
   protected serviceProcess: KernelProcess | undefined;
   protected program: RunningProgram | undefined;
-  readonly #options: ProcessOptions;
+  readonly #options: ServiceOptions;
   /** Whether `kill` or an error has ended the process, rather than the process itself or a signal. */
   #hasFailed = false;
   #wasSignalled = false;
@@ -55,15 +55,15 @@ export class ProcessManager {
   readonly #commands: SideCommands;
   readonly #lastLines: string[] = [];
 
-  constructor(kernel: Kernel, options: ProcessOptions) {
+  constructor(kernel: Kernel, options: ServiceOptions) {
     this.kernel = kernel;
     this.#options = options;
     const { node: previous } = options.host;
-    if (previous instanceof ProcessManager) this.#hasSetUp = previous.#isSetUpDone;
+    if (previous instanceof ManagedService) this.#hasSetUp = previous.#isSetUpDone;
     this.#commands = new SideCommands(
       kernel,
       (process, probe) => options.code.startProbe(kernel, process, options.host, probe),
-      (options.isHeld() || this.#hasSetUp) && previous instanceof ProcessManager
+      (options.isHeld() || this.#hasSetUp) && previous instanceof ManagedService
         ? previous.#anyProgram
         : undefined,
     );
