@@ -47,9 +47,10 @@ export const REAL_SUITES = SUITES.map(({ name }) => name).filter(
   (name) => !['arm64', 'tidy', 'computing'].includes(name),
 );
 
-const MAX_QUICK_CPU_MS = 1000;
+/** Both limits count in the times of the table, so they depend on the machine that has recorded it. */
+const MAX_QUICK_CPU_MS = 500;
 /** A longer batch could be left to one core at the end. Each further batch loads the simulator, in 2 to 3 s of CPU time. */
-const MAX_BATCH_MS = 600_000;
+const MAX_BATCH_MS = 300_000;
 
 /** The name of a file decides, as in `follow.cli.test.ts`, or else its folder, or else its cost. */
 export function findSuite(file: string, costs: Costs): Suite {
