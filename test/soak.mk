@@ -18,7 +18,7 @@ soak-swarm/%: testcases/swarm/%.yaml Application
 soak-regression/%: testcases/regression/%.yaml Application
 	@$(sweep)
 soak-own-node: $(soaking)
-	@$(call soak-tests,60m,store/own/verdicts.slow)
+	@$(call soak-tests,60m,store/own/verdicts.slow store/own/bugs.slow)
 soak-python-node: $(soaking)
 	@$(call soak-tests,60m,systems/line-protocol/solution.slow)
 soak-node-mutants: $(soaking)

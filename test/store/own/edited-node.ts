@@ -6,6 +6,7 @@ import { loadTestcase } from '../../../src/runner/open/load.ts';
 import { runTestcase } from '../../../src/runner/open/run-testcase.ts';
 import type { Variation } from '../../../src/runner/run/variation.ts';
 import { temporaryFolder, testcases } from '../../cli/application.ts';
+import { IS_SOAK } from '../../soak.ts';
 
 export const REFERENCE = join(testcases, 'reference-node/reference-node.ts');
 
@@ -70,3 +71,13 @@ export function open(name: string, flags: Variation) {
     return { ...result, failures, kinds: failures.map(({ kind }) => kind) };
   };
 }
+
+export const [JOIN = '', NEWEST = '', STALE = '', MOVE = '', DELETED = '', CONCURRENT = '', RANDOM = ''] =
+  HARDER;
+export const listSeeds = (count: number) =>
+  Array.from({ length: IS_SOAK ? count : 1 }, (_, index) => index + 1);
+
+const SET = 'this.entries.set(key, entry);';
+export const ERASES: Edit = [SET, `if (entry.value === null) this.entries.delete(key); else ${SET}`];
+export const NO_REPAIR: Edit = ['stabilizer.tick();', ''];
+export const NO_REMOVAL: Edit = ['removeAfterTicks: 16', 'removeAfterTicks: 999'];
