@@ -47,7 +47,7 @@ export const REAL_SUITES = SUITES.map(({ name }) => name).filter(
   (name) => !['arm64', 'tidy', 'computing'].includes(name),
 );
 
-/** Both limits count in the times of the table, so they depend on the machine that has recorded it. */
+/** Both limits are compared with `times.tsv`, so scale them if a faster or slower machine records it. */
 const MAX_QUICK_CPU_MS = 500;
 /** A longer batch could be left to one core at the end. Each further batch loads the simulator, in 2 to 3 s of CPU time. */
 const MAX_BATCH_MS = 300_000;
