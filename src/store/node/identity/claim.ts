@@ -33,6 +33,8 @@ export class Claim {
   readonly #predecessors: readonly Predecessor[];
   /** For the owners that remember one of those others, which one. */
   readonly #namedPredecessors = new Map<NodeId, Predecessor & { readonly namedAt: Tick }>();
+  /** When the process last changed its claim to an owner that had replied to an earlier one. */
+  readonly #askedAgainAt = new Map<NodeId, Tick>();
   readonly #startedAt: Tick;
   /** The identity that this process claims. */
   #process: ProcessIdentity;
@@ -145,6 +147,7 @@ export class Claim {
     if (named !== undefined && named.process === predecessor.process)
       return now - named.namedAt < this.#options.settings.suspectAfterTicks;
     this.#namedPredecessors.set(from, { ...predecessor, namedAt: now });
+    this.#askedAgainAt.set(from, now);
     this.#sendClaimTo(from, predecessor, this.#isDiskOutdated, effects);
     return true;
   }
@@ -162,12 +165,13 @@ export class Claim {
    * Called when an owner knows of a newer disk for this node. Marks the log as damaged, which triggers
    * recovery, and restarts the claim with a higher incarnation.
    */
-  reclaimAsOutdated(newestIncarnation: number, effects: Effects): void {
+  reclaimAsOutdated(newestIncarnation: number, now: Tick, effects: Effects): void {
     // A lost entry without a key means that any key may be affected.
     if (!this.#isDiskOutdated) this.#log.append({ kind: 'lost', key: undefined }, effects);
     this.#isDiskOutdated = true;
     const incarnation = Math.max(newestIncarnation, this.#process.incarnation) + 1;
     this.#process = { ...this.#process, incarnation };
+    for (const id of this.#verdicts.keys()) this.#askedAgainAt.set(id, now);
     this.#verdicts.clear();
     this.logIdentity(effects);
   }
@@ -208,10 +212,13 @@ export class Claim {
     return this.#verdicts.get(id)?.verdict !== 'granted' && !isResolved(request, this.#epoch);
   }
 
-  /** The wait is longer than the time for which `namePredecessor` ignores refusals. It ends, since the owner may die. */
+  /**
+   * An owner that has replied before is probably up, and may be granting a rival. The wait ends, since the owner may
+   * die. It outlasts the time for which `namePredecessor` ignores refusals, and a withdrawal with its reconnection.
+   */
   #awaitsSecondVerdict(id: NodeId, now: Tick): boolean {
-    const namedAt = this.#namedPredecessors.get(id)?.namedAt ?? -Infinity;
-    return !this.#verdicts.has(id) && now - namedAt < 2 * this.#options.settings.suspectAfterTicks;
+    const askedAt = this.#askedAgainAt.get(id) ?? -Infinity;
+    return !this.#verdicts.has(id) && now - askedAt < 2 * this.#options.settings.suspectAfterTicks;
   }
 
   /** A refusal expires after a while, because the other process may have died. */

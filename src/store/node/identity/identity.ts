@@ -45,7 +45,8 @@ export class Identity {
     if (!isNewVerdict || verdict === 'granted') return;
     effects.note({ kind: 'claim-refused', by: from, because: verdict });
     // After the grant, `outdated` means that a later process has taken over, which `onTimer` checks for.
-    if (verdict === 'outdated' && !this.#isGranted) this.claim.reclaimAsOutdated(newestIncarnation, effects);
+    if (verdict === 'outdated' && !this.#isGranted)
+      this.claim.reclaimAsOutdated(newestIncarnation, now, effects);
   }
 
   /** Sends forced removals to the remaining owners that are not up, since those may be waiting for the lost ones. */

@@ -166,6 +166,33 @@ test('one dead owner of three delays a claim only for a time, and does not count
   t.false(alone.isGranted, 'it is no majority by itself');
 });
 
+/** Two processes have waited long, each with the grant of one owner. Then each reaches only the other's owner. */
+function swapOwners() {
+  const owners = [owner(1), owner(2)];
+  const rivals = [98, 99].map((name) => new Process(3, name, logOf(RING, 3)));
+  for (const shift of [0, 1])
+    for (const [nth, rival] of rivals.entries()) {
+      rival.now = addTicks(rival.now, ticks(DRILL.suspectAfterTicks));
+      settle(rival, [must(owners[(nth + shift) % 2], 'owner')]);
+    }
+  return { owners, rivals };
+}
+
+test('a process that claims again waits for an owner that has answered its first claim', (t) => {
+  const { owners, rivals } = swapOwners();
+  t.true(rivals.every(({ identity }) => identity.claim.listGrantors().length === 1));
+  t.false(rivals.some(({ isGranted }) => isGranted));
+  const [first, second] = rivals;
+  settle(first, owners);
+  t.deepEqual([first.isGranted, second.isGranted], [true, false]);
+});
+
+test('an owner that dies between two claims delays the second only for a time', (t) => {
+  const [rival] = swapOwners().rivals;
+  rival.now = addTicks(rival.now, ticks(2 * DRILL.suspectAfterTicks));
+  t.true(rival.isGranted);
+});
+
 test('two processes on copies of one disk are never both granted, whatever restarts and whichever messages are lost or late', (t) => {
   let granted = 0;
   const moves = fc.array(fc.tuple(fc.nat(5), fc.nat(99)), { minLength: 20, maxLength: 200, size: 'max' });
