@@ -68,6 +68,17 @@ export class WaitQueue {
     );
   }
 
+  /**
+   * Ends the waits with this ID. A client that gives up repeats its request without a wait. That can arrive before
+   * the end of its first connection does, and the lock would then be granted to a client that has left.
+   */
+  withdraw(id: string): void {
+    for (const waiter of this.waiters.filter(({ request }) => request.id === id && request.wait > 0)) {
+      waiter.context.abandon();
+      waiter.wake();
+    }
+  }
+
   /** Takes a new state of the cell, and wakes whom it concerns. */
   observe(seen: SeenCell): void {
     if (seen.text === this.guess?.text) return;
@@ -134,6 +145,7 @@ export class WaitQueues {
     wait: (queue: WaitQueue, waiter: Waiter) => Task<Result>,
   ): Task<Result> {
     const queue = this.#queues.get(name) ?? new WaitQueue(this.#processId);
+    if (request.wait === 0) queue.withdraw(request.id);
     const { waiters } = queue;
     const waiter = new Waiter(context, request, this.#sinceById.get(request.id) ?? context.date());
     this.#queues.set(name, queue);

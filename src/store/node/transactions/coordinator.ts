@@ -143,13 +143,17 @@ export class AtomicCoordinator {
   #createContext({ timeoutTicks, isAbandoned }: CallOptions): TaskContext {
     const { settings, processId, random } = this.#options;
     const deadline = this.#driver.now() + timeoutTicks;
+    let wasAbandoned = false;
     const context: TaskContext = {
       settings,
       deadline,
       now: () => this.#driver.now(),
       date: () => this.#driver.date?.() ?? this.#driver.now(),
       guess: (name) => this.#driver.guess(name),
-      isOver: () => this.#driver.now() >= deadline || isAbandoned?.() === true,
+      isOver: () => this.#driver.now() >= deadline || wasAbandoned || isAbandoned?.() === true,
+      abandon: () => {
+        wasAbandoned = true;
+      },
       createId: () => `${processId}-${(++this.#idCount).toString(36)}`,
       drawBelow: (bound) => drawBelow(bound, random, { round: this.#drawCount++ }),
       spawn: (start) => this.#spawn(start, CLEAN_UP_TIMEOUTS * settings.operationTimeoutTicks),

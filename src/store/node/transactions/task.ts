@@ -32,6 +32,8 @@ export interface TaskContext {
   readonly deadline: number;
   /** Whether the deadline has passed, or the client has gone. */
   readonly isOver: () => boolean;
+  /** Ends the task at its next step, as if its client had gone. */
+  readonly abandon: () => void;
   /** Returns the probable text of a cell, at no cost. No result may rest on it unless a swap has confirmed it. */
   readonly guess: (name: string) => string | null | undefined;
   /** Returns an ID that no coordinator has used or will use. */

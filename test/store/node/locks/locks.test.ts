@@ -46,6 +46,16 @@ test('a waiter keeps its place between two requests, and a hand-over takes one r
   t.deepEqual(kinds, ['accept', 'accept', 'accepted', 'accepted']);
 });
 
+test('a repeated request that does not wait ends its own wait, and no other', (t) => {
+  const cluster = new InstantCluster(3);
+  const token = getToken(acquire(cluster, 0, 'holder'));
+  const withdrawn = acquire(cluster, 0, 'withdrawn', 30_000);
+  const next = acquire(cluster, 0, 'next', 30_000);
+  t.is(acquire(cluster, 0, 'withdrawn').result?.kind, 'held');
+  release(cluster, 0, token);
+  t.deepEqual([withdrawn.result?.kind, next.result?.kind], ['failed', 'granted']);
+});
+
 test('a waiter that has gone holds up those at other nodes only briefly', (t) => {
   const cluster = new InstantCluster(3);
   const token = getToken(acquire(cluster, 0, 'holder'));
