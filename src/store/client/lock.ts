@@ -122,7 +122,10 @@ export class LockWait {
       : error;
   }
 
-  /** Ends the wait at the node, and releases a grant whose response was cut off. Only a repetition learns its token. */
+  /**
+   * Ends the wait at the node, and releases a grant whose response was cut off. Repeating the request is the only way
+   * to learn its token.
+   */
   async #withdraw(): Promise<void> {
     const answer = await this.#request(0);
     if (answer.status === 200)

@@ -33,7 +33,7 @@ export class Claim {
   readonly #predecessors: readonly Predecessor[];
   /** For the owners that remember one of those others, which one. */
   readonly #namedPredecessors = new Map<NodeId, Predecessor & { readonly namedAt: Tick }>();
-  /** When the process last changed its claim to an owner that had replied to an earlier one. */
+  /** When each owner that had already replied was sent a new claim. */
   readonly #askedAgainAt = new Map<NodeId, Tick>();
   readonly #startedAt: Tick;
   /** The identity that this process claims. */
