@@ -189,7 +189,9 @@ test('a process that claims again waits for an owner that has answered its first
 
 test('an owner that dies between two claims delays the second only for a time', (t) => {
   const [rival] = swapOwners().rivals;
-  rival.now = addTicks(rival.now, ticks(2 * DRILL.suspectAfterTicks));
+  rival.now = addTicks(rival.now, ticks(2 * DRILL.suspectAfterTicks - 1));
+  t.false(rival.isGranted);
+  rival.now = addTicks(rival.now, ticks(1));
   t.true(rival.isGranted);
 });
 
