@@ -2,6 +2,7 @@ import type { Agent, ClientRequest, IncomingMessage, RequestOptions } from 'node
 import { brotliDecompressSync, gunzipSync, inflateSync } from 'node:zlib';
 import { refuseCall, refuseOptions } from '../net/options.ts';
 import { ServiceProcess } from '../process/service-process.ts';
+import { type ControlledHandler, type DispatchHandler, toDispatchHandler } from './fetch-handler.ts';
 import { createFetchAgent, limitRequest, toFetchError } from './fetch-limits.ts';
 
 /** A request, as Node's `fetch` passes it to its dispatcher. Source: undici, docs/api/Dispatcher.md. */
@@ -11,15 +12,6 @@ interface DispatchOptions {
   readonly method: string;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: AsyncIterable<Uint8Array> | string | null;
-}
-
-interface DispatchHandler {
-  onConnect(abort: (reason?: Error) => void): void;
-  /** @returns false to pause the response until `resume` is called */
-  onHeaders(status: number, headers: readonly Buffer[], resume: () => void, statusText: string): boolean;
-  onData(chunk: Buffer): boolean;
-  onComplete(trailers: readonly Buffer[]): void;
-  onError(error: Error): void;
 }
 
 type RequestFunction = (url: URL, options: RequestOptions) => ClientRequest;
@@ -35,6 +27,9 @@ export const DECOMPRESSORS: Readonly<Record<string, (bytes: Buffer) => Buffer>> 
 export const FORM_BOUNDARY = /----formdata-undici-\d+/g;
 /** How many different boundaries a seed can choose from. */
 const BOUNDARY_COUNT = 1 << 20;
+
+/** The defaults that `fetch` adds after `sec-fetch-mode`. */
+const HEADERS_AFTER_MODE = ['user-agent', 'pragma', 'cache-control', 'accept-encoding'];
 
 /** Creates `fetch` for a simulated process: Node's own, with a dispatcher that uses the simulated network. */
 export function createFetch(
@@ -80,8 +75,33 @@ export function createFetch(
   return (input, init) => {
     refuseOptions('fetch', init, ['dispatcher']);
     if (serviceProcess.hasSetDispatcher) refuseCall("the global fetch after undici's setGlobalDispatcher");
-    return fetch(input, { ...init, dispatcher: { dispatch } } as object);
+    const dispatcher = {
+      dispatch: (options: DispatchOptions, handler: DispatchHandler | ControlledHandler) =>
+        dispatch(
+          { ...options, headers: withFetchMode(options.headers, input, init) },
+          toDispatchHandler(handler),
+        ),
+    };
+    return fetch(input, { ...init, dispatcher } as object);
   };
+}
+
+/**
+ * Node 26 omits `sec-fetch-mode` for plain HTTP. This puts the header where earlier versions do, so that a run has the
+ * same digest on all of them.
+ */
+function withFetchMode(
+  headers: DispatchOptions['headers'],
+  ...[input, init]: Parameters<typeof fetch>
+): DispatchOptions['headers'] {
+  const request = input instanceof Request ? input : undefined;
+  const mode = init?.mode ?? request?.mode ?? 'cors';
+  if (headers['sec-fetch-mode'] === mode) return headers;
+  const given = new Headers(init?.headers ?? request?.headers);
+  const entries = Object.entries(headers);
+  const place = entries.findIndex(([name]) => HEADERS_AFTER_MODE.includes(name) && !given.has(name));
+  entries.splice(place === -1 ? entries.length : place, 0, ['sec-fetch-mode', mode]);
+  return Object.fromEntries(entries);
 }
 
 /** Returns a request's headers and a converter for its body, with `boundaryNumber` in any form boundary. */

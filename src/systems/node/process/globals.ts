@@ -47,7 +47,8 @@ const UNDEFINED_GLOBALS = {
   sessionStorage: undefined,
 };
 
-const DISPATCHER_KEY = Symbol.for('undici.globalDispatcher.1');
+/** Where undici keeps its global dispatcher, before version 8 and since. */
+const DISPATCHER_KEYS: readonly PropertyKey[] = [1, 2].map((n) => Symbol.for(`undici.globalDispatcher.${n}`));
 
 /** Creates a global for one process. */
 type CreateGlobal = (process: ServiceProcess, requireBuiltin: RequireBuiltin) => unknown;
@@ -122,7 +123,7 @@ export function createServiceGlobals(process: ServiceProcess, requireBuiltin: Re
 function watchDispatcher(globals: Globals, process: ServiceProcess): Globals {
   return new Proxy(globals, {
     defineProperty: (target, key, descriptor) => {
-      if (key === DISPATCHER_KEY && Object.hasOwn(target, key)) process.hasSetDispatcher = true;
+      if (DISPATCHER_KEYS.includes(key) && Object.hasOwn(target, key)) process.hasSetDispatcher = true;
       return Reflect.defineProperty(target, key, descriptor);
     },
   });
