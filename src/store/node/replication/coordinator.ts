@@ -323,6 +323,11 @@ export class Coordinator {
         pending.noteDecision('failed', effects);
       }
     }
+    // A refused write waits, since a silent replica may have applied it. No later reply changes a read's `not-found`.
+    if (pending.stage === 'refused' && pending.operation.kind === 'read' && pending.isAbsent) {
+      pending.stage = 'replied';
+      effects.reply(pending.request, pending.failureResult());
+    }
     if (pending.stage === 'repairing' && pending.keyQuorum.isReachedBy(pending.holders))
       this.#reply(pending, effects);
     if (pending.stage === 'replied' && (pending.foundRecord?.value?.length ?? 0) > MAX_KEPT_CHARACTERS)

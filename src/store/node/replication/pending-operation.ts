@@ -139,11 +139,8 @@ export class PendingOperation implements ClientRequest {
 
   /** Returns the result of an operation that did not reach its quorum. */
   failureResult(): OperationResult {
-    if (this.operation.kind === 'read' || this.record === undefined) {
-      // Report `not-found` only if a quorum has no value for the key.
-      const isAbsent = this.keyQuorum.isReachedBy(this.#replicasIn('refusal'));
-      return { kind: 'failed', reason: isAbsent ? 'not-found' : 'unavailable' };
-    }
+    if (this.operation.kind === 'read' || this.record === undefined)
+      return { kind: 'failed', reason: this.isAbsent ? 'not-found' : 'unavailable' };
     const mayHaveApplied = this.#replies.some((reply) => reply.mayHaveApplied === true);
     if (this.isRetry || mayHaveApplied || this.isApplied) return { kind: 'unknown', reason: 'partial-write' };
     // A replica that did not reply may have applied the write, or may still do so.
@@ -152,6 +149,11 @@ export class PendingOperation implements ClientRequest {
     const refusal = this.#replies[0]?.refusal;
     if (refusal === 'absent') return { kind: 'failed', reason: 'not-found' };
     return { kind: 'failed', reason: refusal === 'exists' ? 'exists' : 'unavailable' };
+  }
+
+  /** For a read: whether a quorum has no value for the key. */
+  get isAbsent(): boolean {
+    return this.keyQuorum.isReachedBy(this.#replicasIn('refusal'));
   }
 
   /** Records the outcome of the operation in the trace. */

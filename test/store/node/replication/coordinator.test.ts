@@ -99,11 +99,13 @@ test('a third replica with the newest version counts as well as a repaired one',
   t.deepEqual(replies(effects), [{ kind: 'ok', value: 'v8' }]);
 });
 
-test('a read finds nothing when all replicas have replied and two have no record', (t) => {
+test('a read finds nothing as soon as two replicas have no record, whatever the third does', (t) => {
   const { node, replicas, effects } = reading(undefined, undefined);
-  t.deepEqual(kinds(effects), ['note']);
-  const last = node.receive(replicas[2] ?? 0, { kind: 'fetched', request: REQUEST, record: undefined });
-  t.deepEqual(replies(last), [{ kind: 'failed', reason: 'not-found' }]);
+  t.deepEqual(kinds(effects), ['note', 'reply']);
+  t.deepEqual(replies(effects), [{ kind: 'failed', reason: 'not-found' }]);
+  const last = node.receive(replicas[2] ?? 0, { kind: 'fetched', request: REQUEST, record: recordAt(8) });
+  t.deepEqual(kinds(last), ['cancel-timer']);
+  t.deepEqual(reading(undefined, undefined).node.elapse(TIMEOUT), []);
 });
 
 test('a write that reached one replica before the time-out has an unknown result', (t) => {
