@@ -116,6 +116,24 @@ inBrowser('badge and headline begin with lost keys and a split group, and the ch
   await page.close();
 });
 
+inBrowser(
+  'the key has a row for a replica without a copy, and a crashed holder stores nothing',
+  async (t) => {
+    const { page } = await open();
+    await page.locator('[data-story] button', { hasText: '9 nodes remove n8 from the ring' }).click();
+    await timeIs(page, 196.5);
+    await page.locator('[data-tab="key"]').click();
+    await page.locator('.key tr', { hasText: /n3\s+no copy/ }).waitFor();
+    t.regex(
+      await page.locator('.key tr', { hasText: 'n8' }).innerText(),
+      /crashed\s+nothing while it is down$/,
+    );
+    await page.locator('[data-tab="nodes"]').click();
+    await page.locator('[data-card="8"]', { hasText: '0 records' }).waitFor();
+    await page.close();
+  },
+);
+
 inBrowser('the story has each crash once, and is in the order of time', async (t) => {
   const { page } = await open();
   await page.locator('[data-story]').waitFor();

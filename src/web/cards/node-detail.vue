@@ -80,7 +80,7 @@ function formatTimers(timers: NonNullable<HostDetail['timers']>): string {
       </template>
     </dl>
     <p v-if="detail.records === undefined" class="small muted">Its records are not part of this recording.</p>
-    <h3 v-else>{{ formatCount(detail.records.length, 'record') }}</h3>
+    <h3 v-else>{{ formatCount(detail.records.length, 'record') }}{{ detail.state === 'crashed' ? ' before its crash' : '' }}</h3>
     <div v-if="detail.records !== undefined" class="records">
       <table class="small">
         <thead><tr><th>key</th><th>value</th><th>version</th></tr></thead>

@@ -135,7 +135,7 @@ function handleSignal(action: 'pause' | 'continue' | 'kill', node: number) {
   confirmDialog.value?.open(
     {
       title: `Kill the process of n${node}?`,
-      text: 'It ends at once, as in a power failure, and is started again. What is on its disk stays; a node that keeps its data in memory comes back empty. The other replicas stay as they are.',
+      text: 'It ends at once, and is started again. What it has written to files stays, even without a sync; a node that keeps its data in memory comes back empty. The other replicas stay as they are.',
       action: `Kill n${node}`,
     },
     () => void sendSignal(action, node),

@@ -117,7 +117,7 @@ const getPauseButton = ({ nodeState }: Pick<NodeCard, 'nodeState'>) =>
           class="quiet"
           :disabled="card.pid === undefined || card.nodeState === 'gone'"
           :aria-label="`Kill n${card.node}`"
-          title="Ends its process as a power cut would; it is started again"
+          title="Kills its process, which is then started again"
           @click="emit('signal', 'kill', card.node)"
         >Kill</SteadyButton>
         <SteadyButton

@@ -54,6 +54,12 @@ const replicas = computed<readonly number[]>(() => {
     row < 0 ? compareRingViews(world, rows, ring).mostCommon : getRingView(world, rows, ring, row);
   return ringView === undefined ? [] : new KeyPlacements(ring).findReplicas(key, ringView);
 });
+/** The replicas that lack the key, once some node has it. */
+const emptyReplicas = computed(() =>
+  storedRecords.value.length === 0
+    ? []
+    : replicas.value.filter((id) => !storedRecords.value.some(({ node }) => node === id)),
+);
 const viewpointLabel = computed(() => {
   const [rows, world] = [player.currentBranch.value?.timeline.rows, player.world.value];
   const node = world && rows?.ids[findViewerRow(world, rows, player.selectedNode.value)];
@@ -106,15 +112,22 @@ function handleKeyInput(event: Event) {
       <tbody>
         <tr
           v-for="{ node, value, version } in storedRecords" :key="node"
-          :class="{ stale: version !== newestVersion }"
+          :class="{ stale: version !== newestVersion && !isCrashed(node) }"
         >
           <td>
             {{ player.getNodeName(node) }}
             <span v-if="isCrashed(node)" class="crashed">crashed</span>
             <span v-else-if="!replicas.includes(node)" class="muted">no replica</span>
           </td>
-          <td class="mono value"><LegibleText :text="value === null ? 'deleted' : formatValue(value)" /></td>
-          <td class="mono">{{ version }}</td>
+          <td v-if="isCrashed(node)" colspan="2" class="muted">nothing while it is down</td>
+          <template v-else>
+            <td class="mono value"><LegibleText :text="value === null ? 'deleted' : formatValue(value)" /></td>
+            <td class="mono">{{ version }}</td>
+          </template>
+        </tr>
+        <tr v-for="node in emptyReplicas" :key="node">
+          <td>{{ player.getNodeName(node) }} <span v-if="isCrashed(node)" class="crashed">crashed</span></td>
+          <td colspan="2" class="missing">no copy</td>
         </tr>
         <tr v-if="storedRecords.length === 0">
           <td colspan="3" class="muted" role="status">{{ emptyReason }}</td>
@@ -132,6 +145,7 @@ input { width: 100%; }
 td, th { padding: 0.15rem 0.5rem 0.15rem 0; vertical-align: top; }
 .value { overflow-wrap: anywhere; }
 .crashed { color: var(--bad); }
+.missing { color: var(--warning); }
 .stale td { color: var(--muted); }
 .stale td:last-child::after { content: " older"; color: var(--warning); }
 </style>
