@@ -44,3 +44,17 @@ test('every top folder has its README', (t) => {
     [],
   );
 });
+
+needs(succeeds('git --version', 'git'), CLONE).test('no tracked file names a folder of its author', (t) => {
+  // These stand for any user's folder, or are paths on a simulated or emulated machine.
+  const placeholder = /^\/(home\/(me|user)|work\/orrery)$/;
+  const pattern = '(^|[^[:alnum:]_./}-])/(home|Users|work)/[[:alnum:]_-]+';
+  const found = execFileSync('git', ['-c', 'safe.directory=*', 'grep', '-IoE', pattern], {
+    cwd: repositoryRoot,
+    encoding: 'utf8',
+  });
+  t.deepEqual(
+    found.split('\n').filter((line) => line && !placeholder.test(line.replace(/^.*?:[^/]?/, ''))),
+    [],
+  );
+});

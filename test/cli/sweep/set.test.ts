@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
 import { temporaryFolder } from '../application.ts';
@@ -47,6 +47,16 @@ test('the flags that a note names undo what a loss has changed besides', async (
   const undone = await run(sweep + flags);
   t.regex(undone, / 2\.\.3 .* 1\/1 .*5 \(5\) 6 \(6\)/);
   t.notRegex(undone, /also have/);
+});
+
+test('the legend of a plot names a testcase by a relative path', async (t) => {
+  const folder = temporaryFolder(t);
+  writeFileSync(join(folder, 'a.conf'), 'MAX_NNB: 3\nCRUD_TEST: CREATE');
+  await follow(
+    ['sweep', join(folder, 'a.conf'), '--seeds', '1', '--workers', '1', '--set', 'nodes=3,4'],
+    folder,
+  );
+  t.regex(readFileSync(join(folder, 'out/sweep/a/facts.svg'), 'utf8'), />a\.conf</);
 });
 
 test('too many values are refused before any run', async (t) => {

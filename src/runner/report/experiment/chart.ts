@@ -1,5 +1,6 @@
 /** Plots the facts that differ in a sweep against its first setting, with a panel for each fact and a line for each series. */
 
+import { relative } from 'node:path';
 import { groupBy } from '../../../check/collections.ts';
 import { formatStatedValues } from '../../run/variation.ts';
 import type { FactStatistic, FactValue } from '../../search/sweep/fact-tally.ts';
@@ -43,7 +44,7 @@ export function formatExperimentChart(sweep: SweepReport): string {
   }));
   const axis = axes.find(({ values }) => values.length > 1) ?? axes[0] ?? { name: '', values: [''] };
   const series = groupBy(testcases, ({ file, set: { [axis.name]: _, ...others } = {} }) =>
-    [file, ...formatStatedValues(others)].join(' '),
+    [relative('.', file), ...formatStatedValues(others)].join(' '),
   );
   const { differing, constant } = chooseFacts(sweep);
   const haveAllPassed = testcases.every(({ held, runs }) => held === runs);
