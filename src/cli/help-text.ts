@@ -22,12 +22,12 @@ export function abbreviateProgramName(program: string): string {
 export const PROGRAM_SUMMARY =
   'Orrery is a replicated key-value store and a simulator for distributed systems.';
 
-/** The commands with which the README begins, and the way to all others. */
+/** The commands with which the README begins. */
 const FIRST_COMMANDS = [
   ['testcases/read.conf', 'simulate ten nodes, and crash some'],
   ['play testcases/read.conf', 'watch that run in a browser'],
+  ['grade', 'grade all seven classic testcases'],
   ['cluster', 'run the store as a real cluster'],
-  ['<command> --help', 'describe one of the commands below'],
 ] as const;
 
 /**

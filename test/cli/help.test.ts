@@ -125,15 +125,16 @@ for (const [title, place, program] of [
 test('the first page begins with the commands of the README', async (t) => {
   const findCalls = (text: string): readonly string[] => text.match(/\.\/Application( [\w./]+)+/g) ?? [];
   const shown = findCalls((await readHelp()).split('\n\n')[0] ?? '');
-  t.is(shown.length, 3);
+  t.is(shown.length, 4);
   const inReadme = findCalls(readFileSync(join(repositoryRoot, 'README.md'), 'utf8'));
   // The README's experiment is too long for a line of the page.
-  t.deepEqual(shown, inReadme.filter((call) => !call.includes(' sweep ')).slice(0, 3));
+  t.deepEqual(shown, [...new Set(inReadme.filter((call) => !/ (sweep|explain) /.test(call)))].slice(0, 4));
 });
 
-test('the first page lists testing first, and has the positional and the flags of run', async (t) => {
+test('the first page lists run, play and grade first, and has the positional and the flags of run', async (t) => {
   const page = await readHelp();
-  t.regex(page, /\n\nTest:\n {2}init .*\n {2}flow .*\n {2}run .*\n {2}race /);
+  t.regex(page, /\n\nRun and test:\n {2}run .*\n {2}play .*\n {2}grade /);
+  t.regex((await follow([], repositoryRoot)).stderr, /with:\n.* read\.conf\n.*\n.* play .*\n.*\n.* grade\n/);
   t.regex(page, /\nPositionals:\n {2}testcases {2}/);
   const findFlags = (text: string) => /\nOptions:\n(?:.+\n)+/.exec(text)?.[0];
   t.regex(findFlags(page) ?? '', /--seed/);

@@ -26,22 +26,23 @@ import { workerCommand } from './worker.ts';
 /** The groups of `--help`, which must fit 50 lines. */
 export const FIRST_PAGE_GROUPS: readonly CommandGroup[] = [
   {
-    title: 'Test',
+    title: 'Run and test',
     commands: [
+      runCommand,
+      playCommand,
+      gradeCommand,
+      sweepCommand,
       initCommand,
       flowCommand,
-      runCommand,
       raceCommand,
-      sweepCommand,
       exploreCommand,
       verifyCommand,
       checkCommand,
       maelstromCommand,
-      gradeCommand,
       workerCommand,
     ],
   },
-  { title: 'Examine a run', commands: [explainCommand, shrinkCommand, replayCommand, playCommand] },
+  { title: 'Examine a run', commands: [explainCommand, shrinkCommand, replayCommand] },
   {
     title: 'More',
     commands: [examplesCommand, schemaCommand, storeCommand, createHelpCommand(listUsableGroups)],

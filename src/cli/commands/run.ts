@@ -68,14 +68,16 @@ function formatFirstSteps(): string {
   const program = applicationCommand();
   return [
     'To begin with:',
-    `  ${program} init`,
-    '      write a scenario for the application in this folder',
     `  ${program} read.conf`,
     '      run a testcase on a simulated network',
     `  ${program} play read.conf`,
     '      watch the same run in a browser',
+    `  ${program} grade`,
+    '      grade the seven classic testcases under many seeds',
     `  ${program} store cluster`,
     '      start a cluster of five nodes on this machine',
+    `  ${program} init`,
+    '      write a scenario for your own store or application in this folder',
     `More commands: ${program} --help`,
   ].join('\n');
 }
