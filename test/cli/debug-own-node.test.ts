@@ -1,7 +1,7 @@
 import { readFileSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test, { type ExecutionContext } from 'ava';
-import { editReference, RESTARTS_HEARTBEAT } from '../store/own/edited-node.ts';
+import { editReference, FORGETS_REMOVED, RESTARTS_HEARTBEAT } from '../store/own/edited-node.ts';
 import { temporaryFolder, testcases } from './application.ts';
 import { follow } from './follow.ts';
 
@@ -170,6 +170,16 @@ test('explain quotes the heartbeats that a node has ignored, before and after it
     stdout,
     /n1 receives its last gossip message from n2 before the removal: .*\[2,\d\d?\].*removed\(2\).*after the removal: .*\[2,29\d\]/s,
   );
+});
+
+test('explain quotes the old gossip that makes a node take a crashed member back', async (t) => {
+  const { run } = prepare(t, { 'node.ts': editReference([FORGETS_REMOVED]) });
+  const { stdout } = await run('explain singlefailure.conf --protocol node.ts');
+  t.regex(
+    stdout,
+    /tick 1[12]\d {2}n\d+ takes the crashed n5 back after this gossip message from n[^5]\d?: .*\[5,\d+\]/,
+  );
+  t.notRegex(stdout, /last gossip message/);
 });
 
 test('only a scenario that the student has changed gets a note about its settings', async (t) => {

@@ -10,6 +10,8 @@ test('a run with --loss writes its logs, and is reproduced by its command and fr
   const { status, stdout } = await run('read.conf --loss 0.1');
   t.is(status, 0);
   t.regex(stdout, /tick 50 +lose 10%.*tick 300 .* 104 of 106 operations succeeded.* --seed 1 --loss 0\.1\n/s);
+  t.regex(stdout, /note: this run also has .*resendIntervalTicks=3; to undo that, add --set /);
+  t.notRegex(stdout, /lost keys|LOST/);
   t.regex(readFileSync(join(folder, 'dbg.log'), 'utf8'), /coordinator: read fail/);
   // The second folder holds only the report that the first command writes.
   for (const line of ['explain out/read/1 --report page', 'explain page']) {
@@ -40,4 +42,34 @@ test('--loss takes a probability and a classic testcase, and the note on DROP_MS
   );
   t.regex((await follow(['a.yaml', '--loss', '0.1'], folder)).stderr, /--loss is for classic testcases/);
   t.regex((await follow(['a.conf'], folder)).stdout, /DROP_MSG is ignored.*--loss P/);
+});
+
+test('a sweep names a seed that loses keys, its run says so, and explain tells how one was lost', async (t) => {
+  const folder = temporaryFolder(t);
+  const run = async (line: string) => {
+    const { status, stdout } = await follow(line.split(' '), folder);
+    t.is(status, 0, line);
+    return stdout;
+  };
+  t.regex(
+    await run('sweep read.conf --loss 0.3 --seeds 15..16 --workers 1'),
+    /LOST in 1 of 2 seeds\n +reproduce .* --seed 16 --loss 0\.3\n.*all runs also have .*passed: 2 runs; keys are LOST in 1 /s,
+  );
+  t.regex(
+    await run('read.conf --loss 0.3 --seed 16'),
+    /passed: .*; 12 of 100 keys are LOST, which this testcase does not judge\n.*lost keys .* explain /s,
+  );
+  t.regex(
+    await run('explain out/read/16'),
+    /happened to 7uYMS.*n2 crashes\n.*leaves 'value78' on n5 and n8.*first to remove n2.*from n5 to n3 does not arrive.*leaves no copy on a running node/s,
+  );
+});
+
+test('a scenario that expects a lost key is not said to ignore it', async (t) => {
+  const folder = temporaryFolder(t);
+  writeFileSync(
+    join(folder, 'a.yaml'),
+    '{ title: a, profile: classic, cluster: { nodes: 4 }, end: 99, expect: { acknowledged-writes: broken }, faults: [{ at: 20, operation: { create: k, value: v } }, { at: 40, crash: { replicas-of: k, ranks: [0, 1, 2] } }] }',
+  );
+  t.regex((await follow(['a.yaml'], folder)).stdout, /passed: .*; 1 of 1 key is LOST\n/);
 });

@@ -16,8 +16,11 @@ test('a run prints its faults, points, digest, files and the command that reprod
   t.regex(stdout, /^read {2}quorum reads on 10 nodes, seed 1\n/);
   t.regex(stdout, /\n {2}tick 0–2 +start 10 nodes\n {2}tick 100 +create 100 keys: 100 ok\n/);
   t.regex(stdout, /\n {2}tick 150 +read \w{5} at node \d+: ok, value\d+ \(tick \d+\)\n/);
-  t.regex(stdout, /\n {2}tick 175 +crash node \d+: the third replica of key \w{5}\n/);
-  t.regex(stdout, /\n {2}tick 225 +crash nodes \d+ and \d+: the second and third replicas of key \w{5}\n/);
+  t.regex(stdout, /\n {2}tick 175 +crash node \d+: the TERTIARY replica of key \w{5}\n/);
+  t.regex(
+    stdout,
+    /\n {2}tick 225 +crash nodes \d+ and \d+: the SECONDARY and TERTIARY replicas of key \w{5}\n/,
+  );
   t.regex(stdout, /\n {2}tick 225 +read \w{5} at node \d+: failed \(unavailable\)/);
   t.is(stdout.match(/\n {2}✓ +\d+\/\d+ /g)?.length, 6);
   t.regex(stdout, /\n {2}passed: 40\/40 points\n/);

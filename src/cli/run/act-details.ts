@@ -8,7 +8,7 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 
-const formatRank = (rank: number): string => ['first', 'second', 'third'][rank] ?? `${rank + 1}th`;
+const formatRank = (rank: number): string => ['PRIMARY', 'SECONDARY', 'TERTIARY'][rank] ?? `${rank + 1}th`;
 
 /**
  * Creates the lookups that `ActFormatter` uses to print acts (a scenario's scheduled faults and requests)

@@ -28,6 +28,7 @@ export class RunPrinter {
   readonly #scenario: Scenario;
   readonly #print: (lines: readonly string[]) => void;
   readonly #paint: Paint;
+  readonly #notes: readonly string[];
   #head: readonly string[] = [];
   /** The acts of a cluster wait for the verdict, since a failure needs most of the screen. */
   readonly #heldActs: string[] = [];
@@ -37,7 +38,9 @@ export class RunPrinter {
     scenario: Scenario,
     print: (lines: readonly string[]) => void,
     paint: Paint,
+    notes: readonly string[] = [],
   ) {
+    this.#notes = notes;
     this.#testcase = testcase;
     this.#scenario = scenario;
     this.#print = print;
@@ -48,7 +51,8 @@ export class RunPrinter {
   printDuring<Result>(run: (listeners: Pick<RunListeners, 'onRareEvent' | 'onPlayed'>) => Result): Result {
     const { kind, name } = this.#testcase;
     const scenario = this.#scenario;
-    this.#head = RUN_FORMATTERS[kind].formatHead(name, scenario, this.#paint);
+    const remarks = [...scenario.remarks, ...this.#notes];
+    this.#head = RUN_FORMATTERS[kind].formatHead(name, { ...scenario, remarks }, this.#paint);
     this.#print(this.#head);
     const printActs = this.#isCluster
       ? (lines: readonly string[]) => void this.#heldActs.push(...lines)

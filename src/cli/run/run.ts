@@ -3,9 +3,9 @@ import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
 import { findTestcases } from '../../runner/open/find.ts';
 import { CLASSIC_EXTENSIONS, FOLDER_SCAN_EXTENSIONS } from '../../runner/open/parse/testcase.ts';
-import { loadAll, loadClassicTestcase, type Testcase } from '../../runner/open/testcase.ts';
+import { loadAll, loadClassicTestcase } from '../../runner/open/testcase.ts';
 import { isVaried, type Variation } from '../../runner/run/variation.ts';
-import { type RunOptions, runTestcases } from './run-testcases.ts';
+import { type RunOptions, runTestcases, type TestcaseToRun } from './run-testcases.ts';
 
 export interface RunFlags extends Variation, Omit<RunOptions, 'writeReport'> {
   /** Testcase files and folders, as given on the command line. */
@@ -40,10 +40,17 @@ export async function run({ paths, loss, set, protocol, report, ...options }: Ru
 async function loadOnlyWhatIsNeeded(
   paths: readonly string[],
   flags: Variation,
-): Promise<readonly Testcase[]> {
+): Promise<readonly TestcaseToRun[]> {
   const files = findTestcases(paths, flags.loss === undefined ? FOLDER_SCAN_EXTENSIONS : CLASSIC_EXTENSIONS);
   if (!isVaried(flags) && files.every((file) => CLASSIC_EXTENSIONS.includes(extname(file))))
     return loadAll(files, loadClassicTestcase);
   const { loadTestcase } = await import('../../runner/open/load.ts');
-  return loadAll(files, (file) => loadTestcase(file, flags));
+  const { formatSideEffects } = await import('../../runner/open/side-effects.ts');
+  return loadAll(files, (file) => {
+    const testcase = loadTestcase(file, flags);
+    const isBuiltIn = isVaried(flags) && flags.protocol === undefined;
+    return isBuiltIn
+      ? { ...testcase, sideEffects: formatSideEffects(testcase, loadTestcase(file)) }
+      : testcase;
+  });
 }

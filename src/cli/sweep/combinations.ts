@@ -4,8 +4,8 @@ import { joinWithAnd } from '../../base/lib/words.ts';
 import { groupBy } from '../../check/collections.ts';
 import { findTestcases } from '../../runner/open/find.ts';
 import { loadTestcase } from '../../runner/open/load.ts';
-import { SETTING_NAMES } from '../../runner/open/parse/scenario-file.ts';
 import { CLASSIC_EXTENSIONS, FOLDER_SCAN_EXTENSIONS } from '../../runner/open/parse/testcase.ts';
+import { formatSideEffects } from '../../runner/open/side-effects.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
 import { formatQuorumWarning } from '../../runner/run/format-facts.ts';
 import { formatStatedValues, isVaried } from '../../runner/run/variation.ts';
@@ -36,7 +36,7 @@ export function listSettingNotes(testcases: readonly Testcase[]): readonly strin
     return [
       ...(isExperiment ? scenarios.flatMap(({ remarks }) => remarks) : []),
       ...builtIn.flatMap((scenario) => formatQuorumWarning(resolveSettings(scenario)) ?? []),
-      ...(isExperiment && builtIn.length > 0 ? listSideEffects(file, combinations) : []),
+      ...(combinations.some(isVaried) && builtIn.length > 0 ? listSideEffects(file, combinations) : []),
     ].map((note) => (combinations.length === testcases.length ? note : `${file}: ${note}`));
   });
   return [...new Set(notes)];
@@ -44,19 +44,8 @@ export function listSettingNotes(testcases: readonly Testcase[]): readonly strin
 
 /** Says which settings differ from those of the plain file, although no flag names them. */
 function listSideEffects(file: string, combinations: readonly Testcase[]): readonly string[] {
-  const readSettings = ({ build, seed }: Testcase): Readonly<Record<string, unknown>> => ({
-    ...resolveSettings(build(seed)),
-  });
-  const plain = readSettings(loadTestcase(file));
-  const describe = (testcase: Testcase): string => {
-    const settings = readSettings(testcase);
-    const names = SETTING_NAMES.filter(
-      (name) => settings[name] !== plain[name] && testcase.set?.[name] === undefined,
-    );
-    const changes = joinWithAnd(names.map((name) => `${name}=${settings[name]}`));
-    const flags = names.map((name) => `--set ${name}=${plain[name]}`).join(' ');
-    return names.length === 0 ? '' : `also have ${changes}; to undo that, add ${flags}`;
-  };
+  const plain = loadTestcase(file);
+  const describe = (testcase: Testcase): string => formatSideEffects(testcase, plain) ?? '';
   const listValues = (rows: readonly Testcase[], name: string): readonly string[] => [
     ...new Set(rows.map(({ set }) => set?.[name] ?? '')),
   ];
@@ -64,7 +53,10 @@ function listSideEffects(file: string, combinations: readonly Testcase[]): reado
     const conditions = Object.keys(rows[0]?.set ?? {})
       .filter((name) => listValues(rows, name).length < listValues(combinations, name).length)
       .map((name) => `${name}=${listValues(rows, name).join()}`);
-    const subject = conditions.length === 0 ? 'all rows' : `the rows with ${joinWithAnd(conditions)}`;
-    return text === '' ? [] : [`${subject} ${text}`];
+    const subject =
+      conditions.length === 0
+        ? `all ${combinations[0]?.set ? 'rows' : 'runs'}`
+        : `the rows with ${joinWithAnd(conditions)}`;
+    return text === '' ? [] : [`${subject} also have ${text}`];
   });
 }

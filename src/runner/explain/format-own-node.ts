@@ -40,31 +40,65 @@ export function formatServed({ note: { verb, success, value } }: Pick<ReplicaRes
   return success ? 'applies' : 'refuses';
 }
 
-/**
- * Quotes a member's last message to the observer before that node last removed it by `tick`, and its last one after
- * the removal. Only the most frequent kind of message counts, since heartbeats outnumber the rest.
- */
-export function draftLastMessages(
+type Receipt = Extract<TraceEvent, { readonly kind: 'received' }>;
+
+/** Finds the first time that a node takes a removed member back while it is down, and the last message before that. */
+export function findRevival(
   events: readonly TraceEvent[],
-  { observer, member, tick = Infinity }: StateClue,
-): readonly LineDraft[] {
+  { observer, member }: StateClue,
+): { readonly receipt: Receipt; readonly eventIndex: number } | undefined {
+  const removers = new Set<number>();
+  let isDown = false;
+  for (const [index, event] of events.entries()) {
+    if ((event.kind === 'host-crashed' || event.kind === 'host-started') && event.node === member)
+      isDown = event.kind === 'host-crashed';
+    if (event.kind !== 'noted' || !('member' in event.note) || event.note.member !== member) continue;
+    const { node, note } = event;
+    if (note.kind === 'member-removed') removers.add(node);
+    if (note.kind !== 'member-joined' || !removers.delete(node) || !isDown || node !== (observer ?? node))
+      continue;
+    const eventIndex = events.findLastIndex(
+      (last, at) => at < index && last.kind === 'received' && last.node === node,
+    );
+    const receipt = events[eventIndex];
+    return receipt?.kind === 'received' ? { receipt, eventIndex } : undefined;
+  }
+  return undefined;
+}
+
+function quoteMessage({ message }: Receipt): string {
+  const text = message.kind === 'guest' ? message.text : '';
+  return text.length > MAX_MESSAGE_LENGTH ? `${text.slice(0, MAX_MESSAGE_LENGTH)}…` : text;
+}
+
+/**
+ * Quotes the message that has revived a crashed member, if there is one. Otherwise it quotes the member's last message to
+ * the observer before that node last removed it by `tick`, and its last one after the removal. Only the most frequent
+ * kind of message counts, since heartbeats outnumber the rest.
+ */
+export function draftLastMessages(events: readonly TraceEvent[], clue: StateClue): readonly LineDraft[] {
+  const { observer, member, tick = Infinity } = clue;
+  const revival = findRevival(events, clue);
+  if (revival !== undefined) {
+    const { receipt, eventIndex } = revival;
+    const name = `${readMessageKind(receipt) ?? ''} message`.trim();
+    const text = `n${receipt.node} takes the crashed n${member} back after this ${name} from n${receipt.from}: ${quoteMessage(receipt)}`;
+    return [draftLine({ tick: receipt.tick, eventIndex }, text, 'strong')];
+  }
   if (observer === undefined) return [];
   const receipts = events.flatMap((event, eventIndex) =>
     event.kind === 'received' &&
     event.node === observer &&
     event.from === member &&
     event.message.kind === 'guest'
-      ? [{ tick: event.tick, eventIndex, text: event.message.text, kind: readMessageKind(event) }]
+      ? [{ tick: event.tick, eventIndex, text: quoteMessage(event), kind: readMessageKind(event) }]
       : [],
   );
   const [kind, messages = []] =
     findMax([...groupBy(receipts, ({ kind }) => kind)], (a, b) => a[1].length - b[1].length) ?? [];
   const name = `${kind === undefined ? '' : `${kind} `}message from n${member}`;
-  const quote = (receipt: (typeof receipts)[number], when: string): LineDraft => {
-    const { text } = receipt;
-    const start = text.length > MAX_MESSAGE_LENGTH ? `${text.slice(0, MAX_MESSAGE_LENGTH)}…` : text;
-    return draftLine(receipt, `n${observer} receives its last ${name}${when}: ${start}`, 'strong');
-  };
+  const quote = (receipt: (typeof receipts)[number], when: string): LineDraft =>
+    draftLine(receipt, `n${observer} receives its last ${name}${when}: ${receipt.text}`, 'strong');
   const removalIndex = events.findLastIndex(
     (event) =>
       event.kind === 'noted' &&

@@ -27,19 +27,24 @@ export function formatFacts(facts: RunFacts): readonly FactLine[] {
 
 /** Returns what must be said beside the verdict, since it need not fail the run. The worst comes first. */
 export function formatFactWarnings(facts: RunFacts): readonly string[] {
-  const { lostKeys, keys, groups, falseRemovals } = facts.figures;
+  const { groups, falseRemovals } = facts.figures;
   const split =
     facts.settings.knockEveryRounds === 0 && falseRemovals > 0
       ? `the group has SPLIT for good into ${groups} parts; with the setting knockEveryRounds=4, nodes keep contacting removed members`
       : `the group is SPLIT into ${groups} parts at the end`;
   return [
-    lostKeys > 0 && `${lostKeys} of ${formatCount(keys, 'key')} ${lostKeys === 1 ? 'is' : 'are'} LOST`,
+    formatLostKeys(facts),
     facts.returnedKeys && formatReturned(facts.returnedKeys),
     facts.isSplit && split,
     formatQuorumWarning(facts.settings),
     facts.secondReply,
     facts.unchecked && UNCHECKED_WARNINGS[facts.unchecked],
   ].filter((warning) => typeof warning === 'string');
+}
+
+export function formatLostKeys({ figures: { lostKeys, keys } }: RunFacts): string | undefined {
+  if (lostKeys === 0) return undefined;
+  return `${lostKeys} of ${formatCount(keys, 'key')} ${lostKeys === 1 ? 'is' : 'are'} LOST`;
 }
 
 export function formatQuorumWarning({ quorum, replicas }: RunFacts['settings']): string | undefined {
@@ -63,7 +68,7 @@ function formatKeys({
   return [
     keys > 0 && `${replicatedKeys} of ${keys} ${replicatedKeys === 1 ? 'has' : 'have'} ${copies}`,
     underReplicatedKeys > 0 && formatCount(underReplicatedKeys, 'has fewer', 'have fewer'),
-    lostKeys > 0 && formatCount(lostKeys, 'is LOST', 'are LOST') + formatCause(fatalCrashes),
+    lostKeys > 0 && formatCount(lostKeys, 'is LOST', 'are LOST') + formatLossCause(fatalCrashes),
     deletedKeys > returnedKeys && formatCount(deletedKeys - returnedKeys, 'is deleted', 'are deleted'),
     returnedKeys > 0 && formatReturned(returnedKeys),
     wrongCopy?.kind,
@@ -76,7 +81,7 @@ function formatReturned(count: number): string {
   return `${formatCount(count, 'deleted key has', 'deleted keys have')} RETURNED`;
 }
 
-function formatCause(crashes: RunFacts['fatalCrashes']): string {
+export function formatLossCause(crashes: RunFacts['fatalCrashes']): string {
   const [first] = crashes;
   if (first === undefined) return '';
   if (crashes.length === 1) return `, since node ${first.node} crashed`;

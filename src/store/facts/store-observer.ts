@@ -6,7 +6,7 @@ import { type FaultPeriod, listFaultPeriods, readFaultChange } from '../../sim/t
 import type { Recorder } from '../../sim/trace/recorder.ts';
 import type { HostedNode, StoreView, VisibleRecord } from '../../sim/world/hosted-node.ts';
 import type { World } from '../../sim/world/world.ts';
-import { countKeys, type KeyFate, KeyWatch, listFatalCrashes } from './key-watch.ts';
+import { countKeys, isLost, type KeyFate, KeyWatch, listFatalCrashes } from './key-watch.ts';
 import { MemberWatch } from './member-watch.ts';
 import type { RunFacts, StateViolation } from './run-facts.ts';
 import { countGroups, type Survey, surveyNodes } from './survey.ts';
@@ -70,6 +70,7 @@ export abstract class StoreObserver<Node extends HostedNode, Record extends Visi
     const { nodes, rings } = survey;
     const fates = this.listFates(survey);
     const returnedKeys = fates.filter(({ hasReturned }) => hasReturned).length;
+    const lost = fates.find(isLost);
     const groups = countGroups(survey);
     const surviving = fates.filter(({ isDeleted, currentCopies }) => !isDeleted && currentCopies.length > 0);
     const copies = surviving.flatMap(({ currentCopies }) => currentCopies);
@@ -101,6 +102,7 @@ export abstract class StoreObserver<Node extends HostedNode, Record extends Visi
       settings: this.#settings,
       isSplit: groups > clusters.size,
       ringSizes: rings.map(({ members }) => members.length).sort((a, b) => b - a),
+      ...(lost && { lostKey: lost.key }),
       fatalCrashes: listFatalCrashes(fates),
       ...(returnedKeys > 0 && { returnedKeys }),
       violations: [...casesByKind.values()].flatMap((cases) => cases.slice(0, 1)),

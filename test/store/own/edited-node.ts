@@ -38,6 +38,7 @@ export const IGNORES_UPDATES: Edit = [
   "success && kind !== 'read' && kind !== 'update'",
 ];
 export const RESTARTS_HEARTBEAT: Edit = ['heartbeat: now,', 'heartbeat: now - (this.start ??= now),'];
+export const FORGETS_REMOVED: Edit = ['row.isAlive = false;', 'this.table.delete(member);'];
 export const PRINTS_RECORDS: Edit = [
   'this.node.served(',
   "console.log('server: delete success at time ' + this.node.now() + ', transID=1, key=k'); this.node.served(",

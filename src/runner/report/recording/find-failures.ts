@@ -10,6 +10,7 @@ import type { Wording } from '../../../sim/trace/format/wording.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import { selectEventsBeforeError } from '../../explain/before-error.ts';
 import { findObservedMembers } from '../../explain/format-members.ts';
+import { findRevival } from '../../explain/format-own-node.ts';
 import { explainOperationFailures, type OperationFailure } from '../../explain/operation-failure.ts';
 import type { Recording } from '../../explain/recording.ts';
 import { formatFault } from '../../explain/steps/format-faults.ts';
@@ -80,7 +81,9 @@ function findStateFailures(run: PlayedRun): readonly Finding[] {
   const why = story && clue.choice ? `${failure.why}. The steps show ${story.title}` : failure.why;
   const end = { tick: outcome.endTick, eventIndex: events.length - 1 };
   const finding = toToldFinding(failure.kind, why, story ?? {}, story?.climax ?? end);
-  return [{ ...finding, ...(clue.key === undefined && markNodes(clue)) }];
+  const { receipt } = findRevival(events, clue) ?? {};
+  const pair = receipt ? { member: receipt.from, observer: receipt.node } : clue;
+  return [{ ...finding, ...(clue.key === undefined && markNodes(pair)) }];
 }
 
 function markNodes({ member, observer }: StateClue = {}): Pick<Finding, 'markedNodes'> {

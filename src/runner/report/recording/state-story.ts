@@ -1,12 +1,15 @@
-/** Explains an impossible state or lost points by what happened to one key or one member. */
+/** Explains an impossible state, lost points or a lost key by what happened to one key or one member. */
 
+import { joinWithAnd } from '../../../base/lib/words.ts';
 import { nodeId } from '../../../base/model/ids.ts';
 import { findMax, groupBy } from '../../../check/collections.ts';
 import type { StateClue } from '../../../sim/scenario/own-node.ts';
 import type { TraceEvent } from '../../../sim/trace/event.ts';
+import { formatDrop } from '../../../sim/trace/format/event.ts';
 import { formatKey, formatValue, nodeName } from '../../../sim/trace/format/name.ts';
 import { NODE_WORDING } from '../../../sim/trace/format/wording.ts';
-import { draftLastMessages, formatServed } from '../../explain/format-own-node.ts';
+import { createFocus, isRelevant } from '../../explain/focus.ts';
+import { draftLastMessages, findRevival, formatServed } from '../../explain/format-own-node.ts';
 import { readMessageKind } from '../../explain/message-kinds.ts';
 import type { Recording } from '../../explain/recording.ts';
 import { formatFault } from '../../explain/steps/format-faults.ts';
@@ -23,7 +26,7 @@ import { type Holding, simulateStoredRecords } from './stored-records.ts';
 const MAX_STEPS = 40;
 
 /** `choice` says how a key or member was chosen that the failure does not name. */
-type Subject = StateClue & { readonly choice?: string };
+export type Subject = StateClue & { readonly choice?: string; readonly isLost?: true };
 
 export interface StateStory {
   readonly title: string;
@@ -35,12 +38,12 @@ export interface StateStory {
 
 /** For a key, this simulates the run again. */
 export function tellState(recording: Recording, clue: Subject): StateStory | undefined {
-  const { key, member, observer, tick = Infinity, choice } = clue;
+  const { key, member, observer, tick = Infinity, choice, isLost } = clue;
   const { events, scenario } = recording;
   const isOfMember = key === undefined || member !== undefined;
   const drafts = isOfMember
     ? draftMemberLines(events, member)
-    : [...draftRequestLines(events, key), ...draftCopyLines(recording, key)];
+    : [...draftRequestLines(events, key), ...draftCopyLines(recording, key, isLost)];
   const messages = composeLines(draftLastMessages(events, clue), NODE_WORDING);
   const first = drafts[0] ?? messages[0];
   if (first === undefined) return undefined;
@@ -57,12 +60,18 @@ export function tellState(recording: Recording, clue: Subject): StateStory | und
     ({ eventIndex }) =>
       isOfRemoval || events[eventIndex]?.kind === (isOfMember ? 'host-crashed' : 'requested'),
   );
-  const start = Math.max(0, Math.min(steps.length - MAX_STEPS, cause - MAX_STEPS / 2));
+  const revival = findRevival(events, clue)?.eventIndex;
+  const turn = steps.findLastIndex((step) =>
+    isLost ? step.weight === 'strong' : step.eventIndex < (revival ?? 0),
+  );
+  const start = Math.max(0, Math.min(steps.length - MAX_STEPS, (turn < 0 ? cause : turn) - MAX_STEPS / 2));
   const shown = steps.slice(start, start + MAX_STEPS);
   const lines = [...shown, ...messages].sort((a, b) => a.eventIndex - b.eventIndex);
   const climax = lines.findLast(
     (line) =>
-      line.tick <= tick && (line.weight !== 'slight' || events[line.eventIndex]?.kind === 'host-crashed'),
+      line.eventIndex <= (revival ?? Infinity) &&
+      line.tick <= tick &&
+      (line.weight !== 'slight' || events[line.eventIndex]?.kind === 'host-crashed'),
   );
   const subject = isOfMember ? `the member n${member}` : formatKey(key);
   const part =
@@ -146,10 +155,10 @@ function draftRequestLines(events: readonly TraceEvent[], key: string): readonly
 }
 
 /** Copies are sampled at the end of a tick, so a line names all messages of that tick which mention the key. */
-function draftCopyLines({ scenario, events }: Recording, key: string): readonly LineDraft[] {
+function draftCopyLines({ scenario, events }: Recording, key: string, isLost = false): readonly LineDraft[] {
   const holdings = simulateStoredRecords(scenario, [key], { asksReplicas: false }).holdings.get(key) ?? [];
   const indexesByTick = groupBy([...events.keys()], (index) => Number(events[index]?.tick));
-  return [...groupBy(holdings, ({ node }) => node)].flatMap(([node, changes]) =>
+  const copyLines = [...groupBy(holdings, ({ node }) => node)].flatMap(([node, changes]) =>
     changes.flatMap((change, index) => {
       if (formatCopy(change) === formatCopy(changes[index - 1])) return [];
       const indexes = indexesByTick.get(change.tick) ?? [];
@@ -173,6 +182,45 @@ function draftCopyLines({ scenario, events }: Recording, key: string): readonly 
       );
     }),
   );
+  return isLost ? [...copyLines, ...draftLossLines(events, holdings, key)] : copyLines;
+}
+
+/** Says what each crash leaves of a key, when its holders are first removed, and which of its copies the network drops. */
+function draftLossLines(
+  events: readonly TraceEvent[],
+  holdings: readonly Holding[],
+  key: string,
+): readonly LineDraft[] {
+  const requests = events
+    .filter((event) => event.kind === 'requested')
+    .filter(({ operation }) => operation.key === key);
+  const focus = createFocus({ kind: 'lost', events: requests });
+  const [down, unnoticed] = [new Set<number>(), new Set<number>()];
+  return events.flatMap((event, eventIndex) => {
+    const place = { tick: event.tick, eventIndex };
+    if (event.kind === 'host-started') down.delete(event.node);
+    if (event.kind === 'noted' && event.note.kind === 'member-removed' && unnoticed.delete(event.note.member))
+      return draftLine(
+        place,
+        `${nodeName(event.node)} is the first to remove ${nodeName(event.note.member)}`,
+      );
+    if (event.kind === 'dropped' && event.reason !== 'receiver-down' && isRelevant(event, focus))
+      return draftLine(
+        place,
+        `a message about the key from ${nodeName(event.node)} to ${nodeName(event.to)} does not arrive (${formatDrop(event.reason)})`,
+      );
+    if (event.kind !== 'host-crashed') return [];
+    const latest = new Map(holdings.filter(({ tick }) => tick < event.tick).map((copy) => [copy.node, copy]));
+    down.add(event.node);
+    if (!latest.get(event.node)?.version) return [];
+    unnoticed.add(event.node);
+    const left = [...latest.values()].filter(({ node, version }) => version && !down.has(node));
+    const copies = [...groupBy(left, formatCopy)].map(
+      ([copy, holders]) => `${copy} on ${joinWithAnd(holders.map(({ node }) => `n${node}`))}`,
+    );
+    const text = `that leaves ${copies.join(', and ') || 'no copy on a running node'}`;
+    return draftLine({ ...place, eventIndex: eventIndex + 0.5 }, text, 'strong');
+  });
 }
 
 function formatCopy(holding: Holding | undefined): string {

@@ -11,7 +11,7 @@ import { RingChanges } from './ring-changes.ts';
 
 /** Lookups for information that the scenario has but the trace events lack. */
 export interface ActDetails {
-  /** Returns a description of the event's fault, such as `the third replica of key k` or `50 ticks ahead`. */
+  /** Returns a description of the event's fault, such as `the TERTIARY replica of key k` or `50 ticks ahead`. */
   readonly detailOf: (event: RareEvent, readyTick?: number) => string | undefined;
   /** Maps a node to its host. They differ after a disk loss, when the host restarts with a new node ID. */
   readonly hostOf: (node: number) => number;

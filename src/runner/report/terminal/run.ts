@@ -39,7 +39,7 @@ export function formatClassicResult(
     '',
     ...formatPointsTable(result.points, paint),
     '',
-    ...formatVerdictWithFacts(`  ${formatVerdict(result, paint)}`, result.facts, paint),
+    ...formatVerdictWithFacts(`  ${formatVerdict(result, paint)}`, result, paint),
     ...formatRunFooter(result, formatFiles(folder, logs), command, paint),
   ];
 }

@@ -73,7 +73,7 @@ export function formatScenarioResult(
     '',
     ...formatVerdictWithFacts(
       `  ${paintVerdict(result.verdict, paint)}: ${formatScore(result)}`,
-      result.facts,
+      result,
       paint,
     ),
     ...formatRunFooter(result, output.files, output.command, paint),

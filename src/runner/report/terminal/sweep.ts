@@ -206,15 +206,19 @@ function formatCommonestGroup(report: SweptTestcaseReport, paint: Paint): readon
 }
 
 /** Runs may pass although they lose keys or split. */
-function formatLosses({
-  testcase,
-  runs,
-  runsWithLostKeys,
-  runsWithSplitGroup,
-}: SweptTestcaseReport): readonly string[] {
-  return Object.entries({ 'keys are LOST': runsWithLostKeys, 'the group ends SPLIT': runsWithSplitGroup })
-    .filter(([, count]) => count)
-    .map(([what, count]) => `  !  ${testcase}: ${what} in ${count} of ${formatCount(runs, 'seed')}`);
+function formatLosses(report: SweptTestcaseReport): readonly string[] {
+  const { testcase, runs, commandFor } = report;
+  const format = (what: string, count?: number, seed?: number): readonly string[] =>
+    seed === undefined
+      ? []
+      : [
+          `  !  ${testcase}: ${what} in ${count} of ${formatCount(runs, 'seed')}`,
+          `       reproduce  ${commandFor(seed)}`,
+        ];
+  return [
+    ...format('keys are LOST', report.runsWithLostKeys, report.seedWithLostKeys),
+    ...format('the group ends SPLIT', report.runsWithSplitGroup, report.seedWithSplitGroup),
+  ];
 }
 
 function formatUnrepeatable({ testcase, unrepeatable }: SweptTestcaseReport): readonly string[] {
@@ -236,7 +240,9 @@ function formatVerdict(
     verdict === 'holds' ? 0 : testcases.reduce((sum, testcase) => sum + testcase[verdict], 0);
   const runsText = `${affectedCount === 0 ? '' : `${affectedCount} of `}${formatCount(runCount, 'run')}`;
   const text = `${verdict === 'crashed' ? verdict : VERDICT_NAMES[verdict]}: ${runsText}${remaining}${ending}`;
-  if (verdict === 'holds') return paint.good(text);
+  const lossCount = testcases.reduce((sum, { runsWithLostKeys = 0 }) => sum + runsWithLostKeys, 0);
+  const loss = `; keys are LOST in ${lossCount} of them, which the testcase does not count as a failure`;
+  if (verdict === 'holds') return paint.good(text) + (lossCount > 0 ? loss : '');
   if (verdict === 'crashed')
     return paint.bad(`${text}; a crash is a bug in Orrery, so keep the testcase and the seed`);
   return verdict === 'undecided' ? text : paint.bad(text);

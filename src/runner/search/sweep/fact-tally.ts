@@ -16,6 +16,9 @@ export type FactValue = number | 'never';
 export interface FactCounts {
   readonly runsWithLostKeys: number;
   readonly runsWithSplitGroup: number;
+  /** The smallest seed of those runs, if there are any. */
+  readonly seedWithLostKeys?: number;
+  readonly seedWithSplitGroup?: number;
   /** Only a sweep that prints a table has these, since they make the journal several times as long. */
   readonly values?: readonly (readonly [name: FactName, value: FactValue, runs: number])[];
 }
@@ -65,7 +68,7 @@ const WORST: Readonly<Record<FactName, 'lowest' | 'highest'>> = {
 };
 export const FACT_NAMES = Object.keys(WORST) as readonly FactName[];
 
-export function countFacts({ figures, isSplit }: RunFacts): FactCounts {
+export function countFacts({ figures, isSplit }: RunFacts, seed: number): FactCounts {
   const values = {
     ...figures,
     ...(figures.unnoticedCrashes > 0 && { detectionTicks: 'never' as const }),
@@ -75,6 +78,8 @@ export function countFacts({ figures, isSplit }: RunFacts): FactCounts {
   return {
     runsWithLostKeys: figures.lostKeys > 0 ? 1 : 0,
     runsWithSplitGroup: isSplit ? 1 : 0,
+    ...(figures.lostKeys > 0 && { seedWithLostKeys: seed }),
+    ...(isSplit && { seedWithSplitGroup: seed }),
     values: FACT_NAMES.flatMap((name) => {
       const value = values[name] ?? null;
       return value === null ? [] : [[name, value, 1] as const];
@@ -88,9 +93,15 @@ export class FactTally {
 
   add(counts: FactCounts | undefined): void {
     if (counts === undefined) return;
+    const getSmallest = (name: 'seedWithLostKeys' | 'seedWithSplitGroup'): Partial<FactCounts> => {
+      const seed = Math.min(this.#runs?.[name] ?? Infinity, counts[name] ?? Infinity);
+      return seed === Infinity ? {} : { [name]: seed };
+    };
     this.#runs = {
       runsWithLostKeys: (this.#runs?.runsWithLostKeys ?? 0) + counts.runsWithLostKeys,
       runsWithSplitGroup: (this.#runs?.runsWithSplitGroup ?? 0) + counts.runsWithSplitGroup,
+      ...getSmallest('seedWithLostKeys'),
+      ...getSmallest('seedWithSplitGroup'),
     };
     for (const [name, value, runs] of counts.values ?? []) {
       const histogram = getOrAdd(this.#histograms, name, () => new Map());

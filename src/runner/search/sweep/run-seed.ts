@@ -98,7 +98,7 @@ function runClassic(scenario: Scenario): SeedOutcome {
     // If no points at all could be graded, every criterion was vacuous.
     vacuous: gradable === 0 ? rows.map(identifyPointsRow) : [],
     digest,
-    ...(facts && { facts: countFacts(facts) }),
+    ...(facts && { facts: countFacts(facts, scenario.seed) }),
   };
 }
 
@@ -139,7 +139,7 @@ function runScenario(
   const outcome = {
     vacuous,
     digest,
-    ...(judged.facts && { facts: countFacts(judged.facts) }),
+    ...(judged.facts && { facts: countFacts(judged.facts, scenario.seed) }),
     ...(tested && { tested: maskSecrets(tested) }),
     ...(judged.caveats && { caveats: maskSecrets(judged.caveats) }),
   };

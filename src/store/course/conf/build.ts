@@ -31,7 +31,7 @@ export function buildClassic(testcase: ClassicTestcase, seed: number): Scenario 
     crud === undefined ? createMembershipActs(testcase, seed) : numberRequests(createStoreActs(crud, seed));
   return {
     title: formatTitle(testcase),
-    why: 'a testcase of the course that the store comes from',
+    why: 'a classic testcase',
     source: '',
     grading: getGrading(testcase),
     checksState: true,

@@ -42,6 +42,7 @@ export function buildLossy(testcase: ClassicTestcase, loss: Ratio, seed: number)
   return {
     ...scenario,
     title: `${scenario.title} that loses ${formatPercent(loss)} of its messages`,
+    why: 'a classic testcase, with lost messages',
     grading: undefined,
     settings: {
       ...chooseDetectorSettings({ ...testcase, crud: undefined, dropMessages: true }),

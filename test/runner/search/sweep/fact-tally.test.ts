@@ -22,3 +22,10 @@ test('a crash that was never noticed counts for the median', (t) => {
 test('the worst share of successes is the lowest', (t) => {
   t.like(summarize('successShare', [1, 0.5, 0.9, 1]), { median: 0.9, worst: 0.5 });
 });
+
+test('the smallest seed with lost keys is kept, in whichever order the batches arrive', (t) => {
+  const tally = new FactTally();
+  for (const seed of [7, undefined, 3, 9])
+    tally.add({ runsWithLostKeys: seed ? 1 : 0, runsWithSplitGroup: 0, seedWithLostKeys: seed });
+  t.deepEqual(tally.summarize(), { runsWithLostKeys: 3, runsWithSplitGroup: 0, seedWithLostKeys: 3 });
+});

@@ -1,0 +1,19 @@
+import { joinWithAnd } from '../../base/lib/words.ts';
+import { resolveSettings } from '../../store/node/profiles.ts';
+import { SETTING_NAMES } from './parse/scenario-file.ts';
+import type { Testcase } from './testcase.ts';
+
+/** Lists the settings that `--loss` or `--set` has changed although no flag names them, and the flags that undo that. */
+export function formatSideEffects(varied: Testcase, plain: Testcase): string | undefined {
+  const [now, before] = [readSettings(varied), readSettings(plain)];
+  const names = SETTING_NAMES.filter(
+    (name) => now[name] !== before[name] && varied.set?.[name] === undefined,
+  );
+  const changes = joinWithAnd(names.map((name) => `${name}=${now[name]}`));
+  const flags = names.map((name) => `--set ${name}=${before[name]}`).join(' ');
+  return names.length === 0 ? undefined : `${changes}; to undo that, add ${flags}`;
+}
+
+function readSettings({ build, seed }: Testcase): Readonly<Record<string, unknown>> {
+  return { ...resolveSettings(build(seed)) };
+}
