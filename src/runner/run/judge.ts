@@ -159,7 +159,9 @@ export class Judge {
       ...rest,
       verdict: 'undecided',
       met: false,
-      seen: `${witness.why}, but after a call that is not simulated`,
+      seen: call.note.isLimit
+        ? 'Orrery has ended a process at limits.cpuSeconds'
+        : `${witness.why}, but after a call that is not simulated`,
     };
   }
 

@@ -1,7 +1,7 @@
 import type { Act } from '../../sim/scenario/act.ts';
 import { withoutNode } from '../../sim/scenario/maelstrom/topology.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { isWorkloadHost } from '../../sim/scenario/services.ts';
+import { isWorkloadHost, withDefaultProcessors } from '../../sim/scenario/services.ts';
 import { runsMaelstrom, runsServices } from '../run/scenario-kind.ts';
 import { changeHosts } from './act-hosts.ts';
 import type { ShrinkSearch } from './search.ts';
@@ -26,10 +26,15 @@ export function removeHosts(search: ShrinkSearch): void {
 
 /** Returns the scenario without its workload and that workload's hosts, or undefined if an act needs one of them. */
 export function removeWorkload(scenario: Scenario): Scenario | undefined {
-  return scenario.hosts
+  // Without its workload, a saved scenario would get another number of processors.
+  const hosts = scenario.hosts.map((host) =>
+    scenario.workload && host.process ? { ...host, process: withDefaultProcessors(host.process) } : host,
+  );
+  return hosts
     .filter(isWorkloadHost)
     .reduceRight<Scenario | undefined>((rest, { number }) => rest && removeHost(rest, number), {
       ...scenario,
+      hosts,
       workload: undefined,
     });
 }

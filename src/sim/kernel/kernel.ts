@@ -327,9 +327,9 @@ export class Kernel implements Machine {
   }
 
   /** Records that a program has made a call that is not simulated, which makes the run undecided. */
-  refuseCall(text: string): void {
+  refuseCall(text: string, details?: { readonly isLimit: true }): void {
     this.#options.shared.hasRefusedCall = true;
-    this.recordOnce({ kind: 'not-simulated', text });
+    this.recordOnce({ kind: 'not-simulated', text, ...details });
   }
 
   /** Whether `refuseCall` has been called on any host. */

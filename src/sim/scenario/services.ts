@@ -95,6 +95,8 @@ export interface CommandPlan extends ProcessFields {
   /** Like `files`, by absolute paths in `/run`, and written at each start. Not part of a scenario file. */
   readonly runFiles?: Readonly<Record<string, string>>;
   readonly limits?: { readonly memoryMb?: number; readonly cpuSeconds?: number };
+  /** How many processors the programs of a host see. `withDefaultProcessors` has the default for a store. */
+  readonly processors?: number;
   readonly file?: never;
   readonly use?: never;
 }
@@ -232,6 +234,20 @@ export function isWorkloadHost({ process }: ServiceHost): boolean {
 /** Whether a host runs code under test, and not only a client. */
 export function runsApplication(host: ServiceHost | undefined): boolean {
   return host?.process?.role === undefined || host.process.hostsApplication === true;
+}
+
+/** Whether the process is a server with a `command` that does not say how many processors it sees. */
+export function lacksProcessors(plan: ProcessPlan): plan is CommandPlan {
+  return plan.command !== undefined && plan.role === undefined && plan.processors === undefined;
+}
+
+/**
+ * For a scenario with a workload. With one processor, many servers would start one worker, and so have no races. Go
+ * replaces a stalled thread by itself, and with two processors it would only spin more.
+ */
+export function withDefaultProcessors(plan: ProcessPlan): ProcessPlan {
+  if (!lacksProcessors(plan)) return plan;
+  return { ...plan, processors: 2, env: { ...plan.env, GOMAXPROCS: plan.env?.['GOMAXPROCS'] ?? '1' } };
 }
 
 /** Whether the process is a real program under the tracer. */

@@ -70,9 +70,14 @@ export type CommonNote =
   | { readonly kind: 'decided'; readonly matter: string; readonly outcome: string }
   /**
    * A program has made a call that is not simulated. `text` names it, and says what to do. `isLenient`: what happened
-   * instead is possible too, so a failure stands.
+   * instead is possible too, so a failure stands. `isLimit`: Orrery has ended a process at `limits.cpuSeconds`.
    */
-  | { readonly kind: 'not-simulated'; readonly text: string; readonly isLenient?: true }
+  | {
+      readonly kind: 'not-simulated';
+      readonly text: string;
+      readonly isLenient?: true;
+      readonly isLimit?: true;
+    }
   /**
    * Something that the user should know, although it changes no verdict. `no-peer`: the host reached nobody.
    * `restart`: its process has ended by itself, and is started again. `fallback`: a feature of ext4 was refused.

@@ -63,7 +63,7 @@ export const COMMON_NOTES: VariantTable<CommonNote> = {
   },
   'not-simulated': {
     code: 0x70,
-    fields: { text, isLenient: optional(trueIfPresent) },
+    fields: { text, isLenient: optional(trueIfPresent), isLimit: optional(trueIfPresent) },
     format: (note) => note.text,
   },
   warned: {

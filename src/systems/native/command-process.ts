@@ -14,7 +14,7 @@ import { FileCalls } from './file-calls.ts';
 import { CommandInspector } from './inspect/command-inspector.ts';
 import { parseStack } from './origins/origin-reports.ts';
 import { describeFiles, listOwnFiles } from './own-files.ts';
-import type { ProgramEnd } from './program-end.ts';
+import { isOutOfTime, type ProgramEnd } from './program-end.ts';
 import { ProgramLog } from './program-log.ts';
 import { ProgramTcpSockets } from './program-tcp-sockets.ts';
 import { ProgramUdpPorts } from './program-udp-ports.ts';
@@ -228,7 +228,17 @@ export class CommandProcess implements RunningProgram {
   #handleEnd(end: ProgramEnd): void {
     this.#log.end();
     if (end.kind === 'tracer') throw new TracerError(this.#kernel.hostName, end.text);
-    if (this.#listener !== undefined) return this.#listener.onEnd(end, this.#log.lastLine);
+    const thread = this.#log.hangingThread;
+    const place = thread === undefined ? '' : `, last in ${thread}`;
+    const advice = end.kind === 'limit' ? `; if it needs more, raise limits.${end.field}` : '';
+    const reason = `${end.text}${place}${advice}`;
+    if (this.#listener !== undefined) {
+      if (isOutOfTime(end))
+        this.#kernel.refuseCall(`Orrery ended a command on ${this.#kernel.hostName}: ${reason}`, {
+          isLimit: true,
+        });
+      return this.#listener.onEnd(end, this.#log.lastLine);
+    }
     const signal = this.#lastSignal;
     if (signal !== undefined && end.kind === 'signal' && end.signal === constants.signals[signal]) {
       this.#kernel.record({ kind: 'process-killed', signal });
@@ -238,14 +248,7 @@ export class CommandProcess implements RunningProgram {
     const mayFail = signal === 'SIGTERM' || signal === 'SIGINT' || this.#kernel.plan.role !== undefined;
     if (end.kind === 'exit' && (end.status === 0 || mayFail))
       return this.#kernel.exit(this.#process, end.status);
-    const thread = this.#log.hangingThread;
-    const place = thread === undefined ? '' : `, last in ${thread}`;
-    const advice = end.kind === 'limit' ? `; if it needs more, raise limits.${end.field}` : '';
-    throw new ProcessEndError(
-      `${end.text}${place}${advice}`,
-      this.#program.lastErrorOutput(),
-      this.#log.describeEnd(end),
-    );
+    throw new ProcessEndError(reason, this.#program.lastErrorOutput(), this.#log.describeEnd(end));
   }
 
   #handleOutput(output: ServerOutput): void {

@@ -54,6 +54,10 @@ export function isCleanExit(end: ProgramEnd): boolean {
   return end.kind === 'exit' && end.status === 0;
 }
 
+export function isOutOfTime(end: ProgramEnd): boolean {
+  return end.kind === 'limit' && end.field === 'cpuSeconds';
+}
+
 /** A shell exits with 128 and the number of the signal that has ended its command. */
 export function isFatalSignal(end: ProgramEnd): boolean {
   const signal = end.kind === 'exit' ? end.status - 128 : end.kind === 'signal' && end.signal;

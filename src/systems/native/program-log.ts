@@ -15,7 +15,7 @@ import { AssertionLines } from './assertion-lines.ts';
 import { LineSplitter } from './line-splitter.ts';
 import { OriginReports } from './origins/origin-reports.ts';
 import type { ProgramEnd } from './program-end.ts';
-import { isFatalSignal } from './program-end.ts';
+import { isFatalSignal, isOutOfTime } from './program-end.ts';
 import type { ProgramOutput } from './server-program.ts';
 
 const KEPT_LINES = 12;
@@ -128,6 +128,7 @@ export class ProgramLog {
     const lastLine = kind === 'exit' ? selectLastWords(this.#output, this.#kernel.now).slice(-1) : [];
     return {
       end: programEnd.text,
+      isOutOfTime: isOutOfTime(programEnd),
       isDeliberate:
         !isFatalSignal(programEnd) &&
         !endsInPanic(selectLastWords(this.#output, this.#kernel.now).map(({ text }) => text)),

@@ -18,6 +18,8 @@ export interface ProgramPlan {
   readonly seed: number;
   /** The scenario's `date`, which only the tracer applies. */
   readonly date?: string | undefined;
+  /** How many processors it sees under the tracer; 1 by default. */
+  readonly processors?: number | undefined;
   readonly limits: ProgramLimits;
   /** Whether its standard streams look like a terminal. */
   readonly hasTerminal?: boolean | undefined;

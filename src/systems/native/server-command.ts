@@ -18,6 +18,7 @@ interface CommandSettings {
   readonly mayBeBuilt: boolean;
   readonly limits: CommandPlan['limits'];
   readonly date?: CommandPlan['date'];
+  readonly processors?: number | undefined;
   /** The command whose PATH this one shares, since both run on a host at the same time. */
   readonly beside?: ServerCommand | undefined;
   /** The service for whose code coverage the command counts. */
@@ -29,6 +30,7 @@ export class ServerCommand {
   readonly words: readonly string[];
   readonly project: Project;
   readonly date: CommandPlan['date'];
+  readonly processors: number | undefined;
   readonly #limits: ProgramLimits;
   readonly #tracerPath: string;
   readonly #service: string | undefined;
@@ -44,7 +46,7 @@ export class ServerCommand {
     words: readonly string[],
     project: Project,
     tracerPath: string,
-    { mayBeBuilt, limits, date, beside, service }: CommandSettings,
+    { mayBeBuilt, limits, date, processors, beside, service }: CommandSettings,
   ) {
     const [name = ''] = words;
     const program = name.includes('/') ? resolve(project.workingFolder, name) : name;
@@ -58,6 +60,7 @@ export class ServerCommand {
     this.#shared = beside === undefined ? {} : beside.#shared;
     this.#service = service;
     this.date = date;
+    this.processors = processors;
     this.words = words;
     this.project = project;
     this.#tracerPath = tracerPath;
@@ -91,6 +94,7 @@ export class ServerCommand {
       errorFile: options.errorFile ?? folder.errorFile,
       seed: options.seed,
       date: this.date,
+      processors: this.processors,
       limits: { ...this.#limits, outputBytes: options.outputBytes ?? this.#limits.outputBytes },
       hasTerminal: options.hasTerminal,
       coverage: startCoverage(this.#service, project, folder.path),

@@ -33,7 +33,7 @@ export class ServerRunner {
    * @throws ProgramError if there is no such program or folder, or no tracer for this machine
    */
   constructor(plan: CommandPlan, scenarioFolder: string) {
-    const { command, prepare, cwd = '.', files = {}, env = {}, limits, date } = plan;
+    const { command, prepare, cwd = '.', files = {}, env = {}, limits, date, processors } = plan;
     const tracer = lookUpTracer();
     if (tracer.kind === 'missing')
       throw new ProgramError(
@@ -48,11 +48,12 @@ export class ServerRunner {
     const project = findProject(workingFolder, [...words, ...(prepareWords ?? []), ...mounted]);
     this.#mountPoints = listMountPoints(plan, project, scenarioFolder);
     const mayBeBuilt = prepare !== undefined || Object.keys(files).length > 0;
+    const settings = { mayBeBuilt, limits, date, processors };
     this.#files = files;
     this.#createCommand = (line, beside) =>
-      new ServerCommand(line, project, tracer.path, { mayBeBuilt, limits, date, beside });
+      new ServerCommand(line, project, tracer.path, { ...settings, beside });
     const service = plan.role === undefined ? plan.service : undefined;
-    this.#command = new ServerCommand(words, project, tracer.path, { mayBeBuilt, limits, date, service });
+    this.#command = new ServerCommand(words, project, tracer.path, { ...settings, service });
     const commands = Object.entries({
       actions: Object.values(plan.actions ?? {}).flatMap(listCommands),
       state: [plan.state ?? []].flat(),

@@ -47,6 +47,7 @@ class TracerSpawner {
       ...host,
       plan.hasTerminal ? 1 : '',
       plan.coverage ? 1 : '',
+      plan.processors ?? 1,
       variables.length,
       ...variables,
       command,

@@ -18,6 +18,8 @@ export interface ErrorFacts extends ErrorCause {
   readonly end?: string;
   /** If a command has ended: whether it chose to, or was ended at a limit, and so shows no bug by that. */
   readonly isDeliberate?: boolean;
+  /** If a command has ended: whether Orrery has ended it at `limits.cpuSeconds`. */
+  readonly isOutOfTime?: boolean;
   /** If a command has ended: the last lines of its standard error. */
   readonly errorOutput?: string | undefined;
   /** If a command has ended: the last lines of both its outputs. They vary between runs that fail alike, so the message omits them. */

@@ -34,6 +34,7 @@ export interface ServiceOptions {
   readonly acceptsExit: () => boolean;
   /** Whether it serves others, unlike a job that may finish. */
   readonly isServer: boolean;
+  readonly hasWorkload: boolean;
 }
 
 /** How many lines of a service's output are quoted if it does not become ready. */
@@ -303,12 +304,16 @@ export class ManagedService {
 
   /** Ends the process if the scenario allows for errors, and otherwise the run. */
   #handleError(thrown: unknown): void {
-    const { code, onError } = this.#options;
+    const { code, onError, hasWorkload, isAwaited } = this.#options;
     const error = this.#addContext(
       thrown,
       thrown instanceof CustomProtocolError ? [] : listErrorDetails(thrown),
     );
     if (isProgramError(error)) code.checkCrashForShortage(error.facts.cause ?? []);
+    // A real machine would not have ended it: a spin lock may only wait for a stalled thread, or the code may be slow.
+    const isOutOfTime = thrown instanceof ProcessEndError && thrown.facts.isOutOfTime;
+    if (isOutOfTime && (onError || (hasWorkload && !isAwaited())))
+      this.kernel.refuseCall(`Orrery ended ${this.kernel.hostName}: ${thrown.reason}`, { isLimit: true });
     // After a call that is not simulated the run is undecided anyway, and the error may come from that call.
     const mayFail = onError !== undefined || this.kernel.hasRefusedCall || this.#options.isSupervised();
     if (!isProgramError(error) || !mayFail) throw error;
@@ -327,6 +332,7 @@ export class ManagedService {
     this.#hasFailed = true;
     this.#restartTimer.recordFailure([...previousCause, end].join('\n'));
     if (typeof onError === 'object' && !this.#options.isSupervised()) this.#restartTimer.set(onError.restart);
+    else if (isOutOfTime && this.#options.isSupervised()) this.#restartTimer.setWithBackoff();
   }
 
   /** Restarts a process that has ended by itself. */

@@ -65,9 +65,13 @@ export class RestartTimer {
   }
 
   /** Restarts a server as systemd or Kubernetes would, and reports that. */
-  setForServer(lastLine: string | undefined, delayMs = this.#chooseDelay()): void {
+  setForServer(lastLine: string | undefined, delayMs?: number): void {
     const text = `${this.#kernel.hostName} has ended by itself, and is restarted: it ${lastLine}`;
     this.#kernel.record({ kind: 'warned', cause: 'restart', text });
+    this.setWithBackoff(delayMs);
+  }
+
+  setWithBackoff(delayMs = this.#chooseDelay()): void {
     this.#delayMs = Math.min(MAX_RESTART_MS, 2 * this.#delayMs);
     this.#restartedAt = this.#kernel.now + delayMs;
     this.#stop = this.#kernel.startTimer(delayMs, () => this.#restart());

@@ -2,6 +2,7 @@ import test from 'ava';
 import { version } from '../../../src/base/os/home.ts';
 import { formatBriefScenario, formatScenario } from '../../../src/runner/open/parse/format-scenario.ts';
 import { parseScenario } from '../../../src/runner/open/parse/scenario-file.ts';
+import { removeWorkload } from '../../../src/runner/shrink/fewer-hosts.ts';
 import { buildScenario } from '../../../src/sim/scenario/build.ts';
 import { findBaselineNeeds } from '../../../src/sim/scenario/expand/baseline.ts';
 
@@ -58,4 +59,20 @@ test('only a finding of an earlier release runs a set-up client again, also when
   const text = 'services: { db: { file: db.js } }\nclients: { seed: { file: seed.js, setup: true } }\n';
   const getValue = (rest) => parseScenario(save(save(text + rest)), 'x.yaml').clients?.seed?.setup;
   t.deepEqual(['', 'savedBy: 0.10.0'].map(getValue), [true, 'rerun']);
+});
+
+test('only a finding of an earlier release keeps one processor, also when it is saved again', (t) => {
+  const save = (text) => formatScenario(buildScenario(parseScenario(text, 'x.yaml'), 1));
+  const getValue = (text) => parseScenario(save(save(text)), 'x.yaml').services.db.processors;
+  const text = SHRUNK.replace('file: server.js', 'command: ./server') + formatBaseline('details: {}');
+  t.deepEqual([text, `${text}savedBy: 0.11.0`].map(getValue), [undefined, 1]);
+});
+
+test('a scenario that loses its workload in shrinking states the processors that it had', (t) => {
+  const text = 'services: { db: { command: ./server, port: 80 } }\nworkload: { clients: 1 }';
+  const saved = formatScenario(removeWorkload(buildScenario(parseScenario(text, 'x.yaml'), 1)));
+  t.like(parseScenario(saved, 'x.yaml'), {
+    workload: undefined,
+    services: { db: { processors: 2, env: { GOMAXPROCS: '1' } } },
+  });
 });

@@ -176,6 +176,10 @@ const fileService = objectOf({
 });
 const commandService = objectOf({
   ...commandFields,
+  processors: optional(
+    integer(1, 4),
+    'number of processors that it sees; 2 with a workload, and otherwise 1',
+  ),
   ready: readyField,
   ...identityFields,
   ...serviceFields,

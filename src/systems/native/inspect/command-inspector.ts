@@ -95,10 +95,7 @@ export class CommandInspector implements ProgramInspector {
       if (ended) break;
       inputs = [];
     }
-    // Newer versions print the ID as a decimal number.
-    const header = new RegExp(` nid=(?:0x${thread.toString(16)}|${thread}) `);
-    const entry = output.split('\n\n').find((text) => header.test(text)) ?? '';
-    return [...entry.matchAll(/^\tat (.+)\((.+)\)$/gm)].map(([, name, place]) => `${name} (${place})`);
+    return parseJavaStack(output, thread);
   }
 
   #send(kind: ProgramInput['kind'], inputs: readonly ProgramInput[] = []): ServerStep {
@@ -124,6 +121,15 @@ export class CommandInspector implements ProgramInspector {
       ? { kind, connection }
       : undefined;
   }
+}
+
+/** Finds a thread's frames in the thread dump of a JVM. For a carrier, those are the frames of its virtual thread. */
+export function parseJavaStack(dump: string, thread: number): readonly string[] {
+  // Newer versions print the ID as a decimal number. A carrier has it only in brackets.
+  const header = new RegExp(` nid=(?:0x${thread.toString(16)}|${thread}) |" #\\d+ \\[${thread}\\] `);
+  const entry = dump.split('\n\n').find((text) => header.test(text)) ?? '';
+  const frames = entry.split('Mounted virtual thread').at(-1) ?? '';
+  return [...frames.matchAll(/^\tat (.+)\((.+)\)$/gm)].map(([, name, place]) => `${name} (${place})`);
 }
 
 function listThreads({ records }: ServerStep): readonly StoppedThread[] {

@@ -10,7 +10,13 @@ import { LIMITS } from '../../../base/lib/limits.ts';
 import { INSTALL_ROOT } from '../../../base/os/home.ts';
 import { addSecrets, maskText } from '../../../base/os/secrets.ts';
 import type { LoadedCode } from '../../../sim/scenario/protocol-program.ts';
-import { getEndpoint, isStandIn, isTraced, type ProcessPlan } from '../../../sim/scenario/services.ts';
+import {
+  getEndpoint,
+  isStandIn,
+  isTraced,
+  type ProcessPlan,
+  withDefaultProcessors,
+} from '../../../sim/scenario/services.ts';
 import { CommandProcess } from '../../native/command-process.ts';
 import { isCleanExit } from '../../native/program-end.ts';
 import type { StartServer } from '../../native/server-program.ts';
@@ -55,11 +61,12 @@ interface ServicesBundle {
 /** Bundles all services into one JSON string, which is stored with the testcase and sent to sweep workers. */
 export function bundleServices(scenarioFile: string, declaredPlans: readonly ProcessPlan[]): string {
   const folder = resolve(dirname(scenarioFile));
-  const plans = declaredPlans.map((plan) =>
-    plan.use === 'workload'
-      ? withReferences(plan, declaredPlans, folder)
-      : withMounts(withVariables(plan, folder), folder),
-  );
+  const hasWorkload = declaredPlans.some(({ use }) => use === 'workload');
+  const plans = declaredPlans.map((plan) => {
+    if (plan.use === 'workload') return withReferences(plan, declaredPlans, folder);
+    const filled = withMounts(withVariables(plan, folder), folder);
+    return hasWorkload ? withDefaultProcessors(filled) : filled;
+  });
   const secrets = plans.flatMap((plan) => [
     ...listSecrets(plan, listFileVariables(plan, folder)),
     ...listSentPasswords(plan, declaredPlans),
