@@ -7,6 +7,8 @@
 #include <errno.h>
 #include <stdio.h>
 
+#include "runtimes.h"
+
 static enum policy find_policy(uint64_t number) {
   return number < CALL_TABLE_SIZE ? policies[number].policy : UNKNOWN;
 }
@@ -30,6 +32,8 @@ enum action refuse_call(struct thread *thread) {
   const uint64_t number = thread->call.number, index = number < CALL_TABLE_SIZE ? number : CALL_TABLE_SIZE;
   const enum policy policy = find_policy(number);
   const int error = policy == UNKNOWN ? ENOSYS : policies[number].error;
+  // Most builds of Node try io_uring at every start, and do without it. Another program may depend on it.
+  if (!was_reported[index] && strcmp(format_call(number), "io_uring_setup") == 0 && is_nodejs(thread)) return finish_call(thread, -error);
   if (policy != REFUSED_QUIETLY && !was_reported[index])
     add_notice(policy == NOT_SIMULATED ? "not-simulated" : "refused", error, format_call(number));
   was_reported[index] = true;

@@ -60,7 +60,7 @@ bool has_text_in_executable(const struct thread *thread, const char *text) {
  * The server of a cluster is often called `node` too. Node.js exports node::Start, or imports it from libnode. A
  * static build may have no symbols, but has the names of its variables.
  */
-static bool is_nodejs(const struct thread *thread) {
+bool is_nodejs(const struct thread *thread) {
   return has_text_in_executable(thread, "_ZN4node5StartEiPPc") || has_text_in_executable(thread, "NODE_PENDING_DEPRECATION");
 }
 

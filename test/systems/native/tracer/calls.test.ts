@@ -97,9 +97,7 @@ traced('a program that is only called node gets no options of Node.js', '/bin/ec
     t,
     'sh -c \'cp /bin/echo node; ./node a; node -p "typeof require.cache[process.argv[1]]" /run/orrery.cjs\'',
   );
-  // Some builds of Node try io_uring.
-  const lines = printed.filter((line) => !line.includes('is refused'));
-  t.deepEqual(lines.slice(0, 2), ['probe1: a', 'probe1: object']);
+  t.deepEqual(printed.slice(0, 2), ['probe1: a', 'probe1: object']);
 });
 
 traced('standard error is in the trace, in order with standard output', 'sh -c true', async (t) => {
