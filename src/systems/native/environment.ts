@@ -21,7 +21,7 @@ export function findProgram(program: string, command: string): string {
 }
 
 /** Linux reads only so much of the first line of a script. Source: execve(2). */
-const SHEBANG_BYTES = 256;
+export const SHEBANG_BYTES = 256;
 
 /** @throws ProgramError for a script whose interpreter would not be found, since its name ends in a carriage return */
 export function checkLineEnds(path: string, name: string): void {

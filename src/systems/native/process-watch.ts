@@ -1,6 +1,6 @@
-import { closeSync, fstatSync, openSync, readdirSync, readFileSync } from 'node:fs';
+import { closeSync, fstatSync, openSync, readdirSync } from 'node:fs';
 import { attempt } from '../../base/lib/attempt.ts';
-import { ThreadWatch } from './thread-watch.ts';
+import { isMeasuringSpeed, readProcText, ThreadWatch } from './thread-watch.ts';
 
 /** A process and its threads. */
 interface WatchedProcess {
@@ -165,8 +165,8 @@ const TIMEOUT_ARGUMENTS: Partial<Record<NodeJS.Architecture, Readonly<Record<num
  * threads are ignored, since language runtimes run their own timers there. False if `/proc` does not tell.
  */
 export function waitsForTime(pid: number): boolean {
-  const call = attempt(() => readFileSync(`/proc/${pid}/syscall`, 'latin1'));
-  if (call === undefined) return false;
+  const call = readProcText(`/proc/${pid}/syscall`);
+  if (call === '' || isMeasuringSpeed(readProcText(`/proc/${pid}/stat`), () => call)) return false;
   // The line holds the number of the call in decimal, and then its arguments in hexadecimal.
   const [callNumber, ...args] = call.split(' ');
   const timeoutArgument = TIMEOUT_ARGUMENTS[process.arch]?.[Number(callNumber)];

@@ -1,4 +1,4 @@
-import { closeSync, openSync, readSync } from 'node:fs';
+import { closeSync, openSync, readFileSync, readSync } from 'node:fs';
 import { attempt } from '../../base/lib/attempt.ts';
 
 /** All reads are synchronous, so they can share a buffer. Each file is smaller than a page. */
@@ -12,11 +12,30 @@ function readProcFile(fd: number): string {
   return attempt(() => buffer.toString('latin1', 0, readSync(fd, buffer, 0, buffer.length, 0))) ?? '';
 }
 
+/** The names that Node gives its threads from version 24 on, as they are in `stat`. */
+const NODE_THREAD = /\((?:node-)?(?:MainThread|V8Worker)\)/;
+/** The number of clock_nanosleep, as it starts the file `syscall`. */
+const SLEEP_CALL = process.arch === 'arm64' ? '115 ' : '230 ';
+
+/**
+ * When threads first contend for a lock, V8 measures the speed of the processor with a few short sleeps, while the other
+ * threads wait for it. JavaScript never sleeps with that call. Source: `MeasureTscFrequency` in Abseil's sysinfo.cc.
+ */
+export function isMeasuringSpeed(stat: string, readCall: () => string): boolean {
+  return NODE_THREAD.test(stat) && readCall().startsWith(SLEEP_CALL);
+}
+
+/** @returns '' if the thread has exited */
+export function readProcText(path: string): string {
+  return attempt(() => readFileSync(path, 'latin1')) ?? '';
+}
+
 /**
  * Polls the state of a thread through `/proc`, keeping the files open between reads.
  * Source: proc_pid_stat(5); Linux Documentation/scheduler/sched-stats.rst.
  */
 export class ThreadWatch {
+  readonly #folder: string;
   readonly #statFd: number;
   readonly #schedstatFd: number;
   readonly #childrenFd: number;
@@ -29,6 +48,7 @@ export class ThreadWatch {
   /** @throws Error if the thread has ended */
   constructor(pid: number, threadId: number) {
     const folder = `/proc/${pid}/task/${threadId}`;
+    this.#folder = folder;
     this.#statFd = openSync(`${folder}/stat`, 'r');
     this.#schedstatFd = openSync(`${folder}/schedstat`, 'r');
     this.#childrenFd = openSync(`${folder}/children`, 'r');
@@ -38,7 +58,9 @@ export class ThreadWatch {
   state(): string {
     const text = readProcFile(this.#statFd);
     // The format is `42 (name) S …`. The name may contain spaces and parentheses, so search for the last `)`.
-    return text[text.lastIndexOf(')') + 2] ?? '';
+    const state = text[text.lastIndexOf(')') + 2] ?? '';
+    const readCall = (): string => readProcText(`${this.#folder}/syscall`);
+    return state === 'S' && isMeasuringSpeed(text, readCall) ? 'R' : state;
   }
 
   /** Whether the thread has been scheduled since the previous call. */

@@ -18,6 +18,7 @@ import type { ProgramStep, SteppedProgram } from '../../sim/scenario/stepped-pro
 import { quoteWord } from './command-words.ts';
 import { formatSignal } from './describe-end.ts';
 import { getLauncher, type Launcher } from './launcher.ts';
+import { withoutNodeTimer } from './node-timer.ts';
 import { ProcessWatch, waitsForTime } from './process-watch.ts';
 import type { ProgramPlan } from './program-plan.ts';
 
@@ -125,7 +126,7 @@ export class WatchedProgram implements SteppedProgram {
 
   /** Builds the shell command that starts the program. It first prints its pid, which `exec` keeps. */
   #buildStartScript(): string {
-    const { command, args, folder, environment, errorFile } = this.#plan;
+    const { command, args, folder, environment, errorFile } = withoutNodeTimer(this.#plan);
     const variables = Object.entries(environment).map(([name, value]) => quoteWord(`${name}=${value}`));
     const commandLine = [command, ...args].map(quoteWord).join(' ');
     const start = `cd ${quoteWord(folder)} && echo $$ && exec env -i ${variables.join(' ')} ${commandLine}`;

@@ -10,7 +10,7 @@ const MIB = 1024 * 1024;
 const LIMITS: ProgramLimits = { memoryBytes: 512 * MIB, outputBytes: 8 * MIB, stepMs: 20_000 };
 
 /** A program in JavaScript; its standard error is in `errors` of the folder. */
-function start(t: ExecutionContext, code: string, limits: Partial<ProgramLimits> = {}) {
+function start(t: ExecutionContext, code: string, limits: Partial<ProgramLimits> = {}, plan: object = {}) {
   const folder = mkdtempSync(join(tmpdir(), 'orrery-'));
   const errorFile = join(folder, 'errors');
   writeFileSync(errorFile, '');
@@ -23,6 +23,7 @@ function start(t: ExecutionContext, code: string, limits: Partial<ProgramLimits>
     errorFile,
     seed: 1,
     limits: { ...LIMITS, ...limits },
+    ...plan,
   });
   t.teardown(() => {
     program.kill();
@@ -103,6 +104,24 @@ test('a program that waits for a time is refused, since its time is not that of 
   ])
     t.regex(start(t, `${lines('')} ${wait};`).program.run().ended ?? '', /^it waits for a time/);
   t.is(start(t, lines('')).program.run().ended, undefined);
+});
+
+test('a script that starts Node is not refused for the timer of the garbage collector', (t) => {
+  const folder = mkdtempSync(join(tmpdir(), 'orrery-'));
+  t.teardown(() => rmSync(folder, { recursive: true }));
+  for (const [index, head] of [
+    '/usr/bin/env node',
+    process.execPath,
+    '/bin/sh\n":" //; exec node "$0" "$@"',
+  ].entries()) {
+    const command = join(folder, `script${index}`);
+    const code = lines('console.log(process.argv[2]);');
+    writeFileSync(command, `#!${head}\n${code}`, { mode: 0o755 });
+    const environment = { PATH: process.env['PATH'] };
+    const { program } = start(t, '', {}, { command, args: ['word'], environment });
+    program.write('go');
+    t.deepEqual(program.run(), { lines: ['word'], wakeAt: undefined }, head);
+  }
 });
 
 test('killing a program ends what it has started', (t) => {
