@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto';
 import * as v from 'valibot';
-import { tryParseJson } from '../../base/lib/json.ts';
+import { stringifyDeep, tryParseJson } from '../../base/lib/json.ts';
 import { badInput } from '../../base/os/user-error.ts';
 import { openSnapshotTarget, type SnapshotSource, type SnapshotTarget } from './snapshot-streams.ts';
 
@@ -88,7 +88,7 @@ class SnapshotWriter {
   }
 
   #write(line: object): void {
-    this.#buffer += `${JSON.stringify(line)}\n`;
+    this.#buffer += `${stringifyDeep(line)}\n`;
     if (this.#buffer.length > CHUNK_BYTES) this.#flush();
   }
 

@@ -1,5 +1,7 @@
 /** The keys of transactions in the folders of stopped nodes. Every node loads this, so it must not import the client. */
+
 import { randomBytes } from 'node:crypto';
+import { stringifyDeep } from '../../base/lib/json.ts';
 import { isReserved, RESERVED_PREFIX } from '../../base/model/reserved-keys.ts';
 import { getFinalContent } from '../../store/node/transactions/backup.ts';
 import { type Cell, KEY_CELLS, parseCell } from '../../store/node/transactions/cell.ts';
@@ -33,7 +35,7 @@ export function findTransactionKeys(
 /** Returns what a new data folder stores for a key. Its revision is new, so no check from before passes. */
 export function toStoredCell({ key, value, expires }: SavedKey): SavedKey {
   const cell: Cell = {
-    content: { value: JSON.stringify(value), rev: randomBytes(9).toString('hex'), expires },
+    content: { value: stringifyDeep(value), rev: randomBytes(9).toString('hex'), expires },
   };
   return { key: RESERVED_PREFIX + KEY_CELLS + key, value: cell, expires };
 }

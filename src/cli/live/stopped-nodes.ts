@@ -1,3 +1,4 @@
+import { stringifyDeep } from '../../base/lib/json.ts';
 import { formatCount } from '../../base/lib/words.ts';
 import { isReserved } from '../../base/model/reserved-keys.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
@@ -75,7 +76,7 @@ export async function restoreToDataFolder(
 async function* readValues(source: SnapshotSource): AsyncGenerator<InitialValue> {
   for await (const savedKey of readSnapshot(source)) {
     const { key, value, expires } = savedKey.txn ? toStoredCell(savedKey) : savedKey;
-    yield { key, value: JSON.stringify(value), expires };
+    yield { key, value: stringifyDeep(value), expires };
   }
 }
 

@@ -8,6 +8,7 @@ import { LAN } from '../node/profiles.ts';
 import type { LiveNode } from './live-node.ts';
 import type { Log } from './log.ts';
 import { Problem } from './rest/problem.ts';
+import { getHeapBytes } from './runtime/heap-size.ts';
 import { ServeError } from './serve-error.ts';
 
 const MEGABYTE = 1024 * 1024;
@@ -37,16 +38,19 @@ const TOMBSTONE_HOURS = LAN.hintLifeTicks / 3_600_000;
 /**
  * Returns the memory limit for a node's data: `--max-memory` if given, otherwise the most that the heap
  * allows.
- * @throws ServeError if the requested limit does not fit in this process's heap
+ * @throws ServeError if the requested limit does not fit in this process's heap, even with its young generation
  */
-export function getMemoryLimit(requestedBytes: number | undefined): number {
-  const heapBytes = getHeapStatistics().heap_size_limit;
-  const maxBytes = Math.max(MIN_LIMIT_BYTES, Math.floor(DATA_SHARE * (heapBytes - BASE_HEAP_BYTES)));
+export function getMemoryLimit(requestedBytes: number | undefined, log: Log): number {
+  const getShare = (heapBytes: number): number =>
+    Math.max(MIN_LIMIT_BYTES, Math.floor(DATA_SHARE * (heapBytes - BASE_HEAP_BYTES)));
+  const maxBytes = getShare(getHeapBytes());
   if (requestedBytes === undefined || requestedBytes <= maxBytes) return requestedBytes ?? maxBytes;
   const neededMegabytes = Math.ceil((requestedBytes / DATA_SHARE + BASE_HEAP_BYTES) / MEGABYTE);
-  throw new ServeError(
-    `--max-memory exceeds the ${formatMegabytes(maxBytes)} that the heap of Node allows: lower it, or set NODE_OPTIONS=--max-old-space-size=${neededMegabytes}`,
-  );
+  const why = `--max-memory exceeds the ${formatMegabytes(maxBytes)} that the heap of Node allows: lower it, or set NODE_OPTIONS=--max-old-space-size=${neededMegabytes}`;
+  if (requestedBytes > getShare(getHeapStatistics().heap_size_limit)) throw new ServeError(why);
+  // Earlier releases accepted this limit, so the node must still start.
+  log.warn({ why }, 'the node may run out of memory before it refuses writes');
+  return requestedBytes;
 }
 
 /**

@@ -72,7 +72,7 @@ export async function openServer(configuration: Configuration, log: Log): Promis
   checkAccessSettings(configuration, isLoopback(host));
   const tokens = new Tokens(configuration, log);
   const tls = TlsFiles.open(configuration, log);
-  const maxMemoryBytes = getMemoryLimit(configuration.maxMemory);
+  const maxMemoryBytes = getMemoryLimit(configuration.maxMemory, log);
   const { drill: faultOptionsJson } = configuration;
   const faultInjection = faultOptionsJson === undefined ? undefined : FaultInjection.parse(faultOptionsJson);
   const httpClient = new HttpClient({ tokens, tls });

@@ -15,6 +15,7 @@ export function storeLimits(): string {
     [
       ['a key', `${number(LIMITS.keyBytes)} bytes in UTF-8`, '', '414'],
       ['a value, as JSON', ...flag('maxValueBytes', 'bytes'), '413'],
+      ['levels of arrays and objects in a value', number(LIMITS.valueDepth), '', '400'],
       ['keys that one request reads', number(LIMITS.keysPerRequest), '', '400'],
       ['URL and headers of a request, with those keys', `${number(LIMITS.headBytes)} bytes`, '', '431'],
       ['keys on a page of a list', number(LIMITS.keysPerPage), '', '400'],

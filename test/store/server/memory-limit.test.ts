@@ -141,6 +141,16 @@ test.serial('a node whose disk is stuck takes no more writes than it has memory 
   t.is(node.mesh.filterMessage(store), store);
 });
 
+test('a --max-memory that fits only with the young generation starts, with a warning', async (t) => {
+  const address = `127.0.0.1:${await freePorts(1)}`;
+  const node = new Running(['serve', '--listen', address, '--storage', 'memory', '--max-memory', '90MB'], {
+    NODE_OPTIONS: '--max-old-space-size=80 --max-semi-space-size=64',
+  });
+  t.teardown(() => node.stop('SIGKILL'));
+  await node.says('listening');
+  t.regex(node.output, /--max-memory exceeds the 32 MB that the heap of Node allows/);
+});
+
 test('a --max-memory beyond the heap of Node is refused with what to do', async (t) => {
   const node = new Running(['serve', '--max-memory', '9000GB']);
   t.is(await node.ended, 3);

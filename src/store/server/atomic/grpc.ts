@@ -7,6 +7,7 @@ import type {
   UntypedServiceImplementation,
 } from '@grpc/grpc-js';
 import { status as grpcStatus } from '@grpc/grpc-js';
+import { stringifyDeep } from '../../../base/lib/json.ts';
 import { getHttpStatus, startTiming } from '../grpc/call-metrics.ts';
 import {
   createGrpcError,
@@ -77,7 +78,7 @@ function toTransactionBody({ checks, reads, puts, deletes }: Request): string {
   return `{"put":[${put.join()}],${JSON.stringify({ check, read: reads, delete: deletes }).slice(1)}`;
 }
 
-const toEntry = ({ value, ...fields }: Fields) => ({ ...fields, value: JSON.stringify(value) });
+const toEntry = ({ value, ...fields }: Fields) => ({ ...fields, value: stringifyDeep(value) });
 const toLock = ({ ttl_ms: ttlMs, ...fields }: Fields) => toEntry({ ...fields, ttlMs });
 
 function toTransactionReply({ check, read = {}, rev, repeated }: Fields): object {

@@ -1,3 +1,4 @@
+import { stringifyDeep } from '../../../base/lib/json.ts';
 import { LIMITS } from '../limits.ts';
 import { readBody } from '../rest/body.ts';
 import { startEventStream } from '../rest/event-stream.ts';
@@ -90,7 +91,7 @@ function formatEvent(event: CellEvent): string {
   let fields: object = { deleted: true };
   if (lock !== undefined) fields = { value: describeLock(lock) };
   if (content !== undefined) fields = { value: JSON.parse(content.value) as unknown, rev: content.rev };
-  return `event: changed\ndata: ${JSON.stringify({ key, ...fields })}\n\n`;
+  return `event: changed\ndata: ${stringifyDeep({ key, ...fields })}\n\n`;
 }
 
 const TEXT = { type: 'string' };

@@ -1,5 +1,7 @@
 /** The controller's routes for keys. They proxy to the nodes, each of which runs in one worker's process. */
+
 import type { IncomingHttpHeaders } from 'node:http';
+import { stringifyDeep } from '../../../base/lib/json.ts';
 import { LIMITS } from '../limits.ts';
 import { readValueBody } from '../rest/body.ts';
 import { UNKNOWN_WRITE_ADVICE } from '../rest/kv-replies.ts';
@@ -106,7 +108,7 @@ export async function collectRecords(pool: WorkerPool, encodedKey: string): Prom
 }
 
 function describeRecord(nodeId: number | undefined, { data, versions }: Dump, key: string): object {
-  const valueJson = Object.hasOwn(data, key) ? JSON.stringify(data[key]) : undefined;
+  const valueJson = Object.hasOwn(data, key) ? stringifyDeep(data[key]) : undefined;
   const value = valueJson?.slice(0, MAX_VALUE_CHARACTERS);
   return { node_id: nodeId, version: versions[key], value, length: valueJson?.length };
 }

@@ -8,6 +8,7 @@ import type {
 } from '@grpc/grpc-js';
 import { status as grpcStatus } from '@grpc/grpc-js';
 import { loadSync, type PackageDefinition } from '@grpc/proto-loader';
+import { stringifyDeep } from '../../../base/lib/json.ts';
 import { formatVersion } from '../../../base/model/version.ts';
 import type { Selection, WatchEvent } from '../../../base/model/watch-event.ts';
 import { readPageEntries, UNREAD_VALUES } from '../../client/key-page.ts';
@@ -189,7 +190,7 @@ function createReadReply({ httpStatus, etag, version, expires, body }: HttpResul
   if (httpStatus !== 200) return undefined;
   return {
     found: true,
-    value: JSON.stringify(body['value']),
+    value: stringifyDeep(body['value']),
     etag,
     nodeId: body['node_id'],
     expires,
@@ -207,7 +208,7 @@ function createListReply({ httpStatus, body }: HttpResult, request: KeyRequest):
   const entries = httpStatus === 200 ? readPageEntries(body, request) : undefined;
   if (entries === undefined) return undefined;
   return {
-    entries: entries.map((entry) => ({ ...entry, value: JSON.stringify(entry.value) })),
+    entries: entries.map((entry) => ({ ...entry, value: stringifyDeep(entry.value) })),
     cursor: body['cursor'],
   };
 }

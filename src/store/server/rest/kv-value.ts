@@ -1,3 +1,5 @@
+import { isDeeperThan, stringifyDeep } from '../../../base/lib/json.ts';
+import { LIMITS } from '../limits.ts';
 import { parseJson } from './body.ts';
 import { findLossyNumber } from './lossy-number.ts';
 import { exceedsBytes } from './parameters.ts';
@@ -42,10 +44,9 @@ export function rejectLossyNumbers(json: string): void {
 }
 
 export function serializeValue(value: unknown): string {
-  try {
-    return JSON.stringify(value);
-  } catch (error) {
-    // `JSON.stringify` overflows the stack sooner than `JSON.parse`.
-    throw error instanceof RangeError ? badRequest('the value is nested too deeply') : error;
-  }
+  const json = stringifyDeep(value);
+  if (!isDeeperThan(json, LIMITS.valueDepth)) return json;
+  throw badRequest(
+    `the value is nested too deeply: it may have ${LIMITS.valueDepth} levels; write it as a text`,
+  );
 }

@@ -1,3 +1,5 @@
+import { stringifyDeep } from '../../../base/lib/json.ts';
+
 /**
  * An HTTP error in the Problem Details format (RFC 9457). Route handlers throw it, and the router sends it as
  * the response. The `detail` should tell the client what to do.
@@ -32,7 +34,7 @@ export class DetailedProblem extends Problem {
   }
 
   override get body(): string {
-    return JSON.stringify({ ...(JSON.parse(super.body) as object), ...this.fields });
+    return stringifyDeep({ ...(JSON.parse(super.body) as object), ...this.fields });
   }
 }
 

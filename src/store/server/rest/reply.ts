@@ -1,4 +1,5 @@
 import { ServerResponse } from 'node:http';
+import { stringifyDeep } from '../../../base/lib/json.ts';
 import { isSafeMethod } from './access-control.ts';
 import { IDLE_TIMEOUT_MS } from './http-server.ts';
 import { DetailedProblem, Problem } from './problem.ts';
@@ -25,7 +26,7 @@ export interface HttpReply {
 
 export const jsonReply = (value: unknown, status = 200): HttpReply => ({
   status,
-  body: JSON.stringify(value),
+  body: stringifyDeep(value),
 });
 
 export function sendReply(

@@ -1,8 +1,8 @@
-import { getHeapStatistics } from 'node:v8';
+import { getHeapBytes } from './heap-size.ts';
 
 /** A value may arrive from three replicas, and take two bytes for each character. That makes a quarter of the heap. */
 export function getReadLimit(): number {
-  return Math.floor(getHeapStatistics().heap_size_limit / 24);
+  return Math.floor(getHeapBytes() / 24);
 }
 
 /** A share up to this part of the limit is small. */

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { isDeeperThan, stringifyDeep, tryParseJson } from '../../../base/lib/json.ts';
 import { key } from '../../../base/model/ids.ts';
 import type { StoredRecord } from '../../../base/model/record.ts';
 import { DurableState } from '../../node/durability/durable-state.ts';
@@ -13,10 +14,12 @@ import { replaceFile } from './replace-file.ts';
 import { createCorruptError, createFormatError } from './storage-error.ts';
 
 const FORMAT_VERSION = 1;
+/** Indenting a deeper value could overflow the stack, and takes space with the square of its depth. */
+const MAX_INDENTED_DEPTH = 100;
 
 /**
- * A record as stored in the file. A value goes in `value` if it is JSON that serializes back to the same text,
- * and otherwise in `text`. A deleted key has neither.
+ * A record as stored in the file. A value goes in `value` if it is shallow JSON that serializes back to the same
+ * text, and otherwise in `text`. A deleted key has neither.
  */
 interface JsonRecord extends Omit<StoredRecord, 'key' | 'value'> {
   readonly value?: unknown;
@@ -132,16 +135,11 @@ function fromJsonEntry(entry: JsonEntry): LogEntry {
 
 function toJsonRecord({ key: _key, value, ...metadata }: StoredRecord): JsonRecord {
   if (value === null) return metadata;
-  try {
-    const json: unknown = JSON.parse(value);
-    if (JSON.stringify(json) === value) return { value: json, ...metadata };
-  } catch {
-    // It is not JSON, or is nested too deeply.
-  }
-  return { text: value, ...metadata };
+  const json = isDeeperThan(value, MAX_INDENTED_DEPTH) ? undefined : tryParseJson(value);
+  return JSON.stringify(json) === value ? { value: json, ...metadata } : { text: value, ...metadata };
 }
 
 function fromJsonRecord(keyText: string, { value, text, ...metadata }: JsonRecord): StoredRecord {
-  const storedValue = text ?? (value === undefined ? null : JSON.stringify(value));
+  const storedValue = text ?? (value === undefined ? null : stringifyDeep(value));
   return { key: key(keyText), value: storedValue, ...metadata };
 }

@@ -31,6 +31,22 @@ test.serial('a value that could not be stored exactly is refused, over HTTP and 
   t.regex((await send('GET', url)).body, /"\ufffd é"/);
 });
 
+test.serial('the deepest value is returned whole, on every version of Node', async (t) => {
+  const { address } = await openLoneServer(t);
+  const store = new StoreClient(address);
+  t.teardown(() => store.close());
+  // With an index as the name, even Node 26 serializes by recursion.
+  const value = `${'{"0":'.repeat(10_000)}1${'}'.repeat(10_000)}`;
+  for (const path of ['kv', 'txn/kv']) {
+    const url = `http://${address}/${path}/k`;
+    t.is((await send('PUT', url, `{"value":[${value}]}`)).status, 400);
+    t.is((await send('PUT', url, `{"value":${value}}`)).status, 200);
+    for (const read of [url, `http://${address}/${path}${path === 'kv' ? '?values=true' : ''}`])
+      t.true((await send('GET', read)).body.includes(value), read);
+  }
+  t.true(((await store.call('Get', { key: 'k' })) as { value: string }).value === value);
+});
+
 test.serial('a condition that a method does not support is refused, and nothing is written', async (t) => {
   const { address } = await openLoneServer(t);
   const at = (key: string) => `http://${address}/kv/${key}`;

@@ -35,3 +35,15 @@ test('a data.json of 0.1.0 opens with all its entries, and is written with the s
       entry,
     );
 });
+
+test('a deep value of an earlier release opens, and is written as text', async (t) => {
+  const folder = temporaryFolder(t);
+  const path = join(folder, 'data.json');
+  const value = `${'{"0":['.repeat(4_000)}1${']}'.repeat(4_000)}`;
+  const keys = `{"k":{"value":${value},"version":${JSON.stringify(VERSION)}}}`;
+  writeFileSync(path, `{"format":1,"nextIndex":1,"keys":${keys},"rest":[]}`);
+  const engine = new JsonFileEngine(folder);
+  await engine.recover();
+  await engine.write(1, []);
+  t.true(JSON.parse(readFileSync(path, 'utf8')).keys.k.text === value);
+});
