@@ -1,7 +1,9 @@
 /** Gives each server that a start script has started its own host. They still find each other on `localhost`. */
+
 import { posix } from 'node:path';
 import { attempt } from '../../../base/lib/attempt.ts';
 import { quoteWord, splitCommand } from '../../native/command-words.ts';
+import { tryFindProgram } from '../../native/environment.ts';
 import { isWithin } from '../../native/project.ts';
 import { type Application, createDraft, type Draft, toServiceName } from '../draft.ts';
 import type { Folder } from '../folder.ts';
@@ -89,9 +91,15 @@ function restoreTitle(process: WatchedProcess, { commands }: WatchedScript): Wat
     : process;
 }
 
-/** A launcher may give a program of the project a name by which no shell would find it. */
-function restoreProgram(process: WatchedProcess, { root }: WatchedScript): WatchedProcess {
+/**
+ * A launcher may give a program of the project a name by which no shell would find it. A program that PATH finds outside
+ * the system's folders, such as the Node of a version manager, is started by a path that only this machine has.
+ */
+function restoreProgram(process: WatchedProcess, { root, commands }: WatchedScript): WatchedProcess {
   const [name = '', ...rest] = process.words;
+  const shortName = posix.basename(name);
+  if (name === tryFindProgram(shortName) && !commands.some(({ line }) => line.includes(name)))
+    return { ...process, words: [shortName, ...rest] };
   const isOwn = process.executable !== '' && isWithin(process.executable, root);
   return isOwn && !name.includes('/') ? { ...process, words: [process.executable, ...rest] } : process;
 }
