@@ -76,6 +76,10 @@ export class FileHandle {
     await closed;
   }
 
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
   createReadStream(options: object = {}): object {
     // The streams ignore the path if they get a descriptor.
     return new this.#module.streams.ReadStream('', { ...options, fd: this.fd });

@@ -17,8 +17,7 @@ export interface ControlledHandler {
   onResponseError(controller: object, error: Error): void;
 }
 
-export function toDispatchHandler(handler: DispatchHandler | ControlledHandler): DispatchHandler {
-  if ('onConnect' in handler) return handler;
+export function toDispatchHandler(handler: ControlledHandler): DispatchHandler {
   let isPaused = false;
   const controller = {
     pause: (): void => {

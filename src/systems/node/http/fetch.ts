@@ -1,5 +1,5 @@
 import type { Agent, ClientRequest, IncomingMessage, RequestOptions } from 'node:http';
-import { brotliDecompressSync, gunzipSync, inflateSync } from 'node:zlib';
+import zlib, { brotliDecompressSync, gunzipSync, inflateSync } from 'node:zlib';
 import { refuseCall, refuseOptions } from '../net/options.ts';
 import { ServiceProcess } from '../process/service-process.ts';
 import { type ControlledHandler, type DispatchHandler, toDispatchHandler } from './fetch-handler.ts';
@@ -21,6 +21,7 @@ export const DECOMPRESSORS: Readonly<Record<string, (bytes: Buffer) => Buffer>> 
   br: brotliDecompressSync,
   deflate: inflateSync,
   gzip: gunzipSync,
+  ...('zstdDecompressSync' in zlib && { zstd: zlib.zstdDecompressSync as typeof gunzipSync }),
 };
 
 /** Matches the multipart boundary that `fetch` generates from real randomness, and that must be replaced. */
@@ -28,6 +29,7 @@ export const FORM_BOUNDARY = /----formdata-undici-\d+/g;
 /** How many different boundaries a seed can choose from. */
 const BOUNDARY_COUNT = 1 << 20;
 
+const HAS_UNDICI_8 = Number.parseInt(process.versions['undici'] ?? '', 10) >= 8;
 /** The defaults that `fetch` adds after `sec-fetch-mode`. */
 const HEADERS_AFTER_MODE = ['user-agent', 'pragma', 'cache-control', 'accept-encoding'];
 
@@ -75,33 +77,43 @@ export function createFetch(
   return (input, init) => {
     refuseOptions('fetch', init, ['dispatcher']);
     if (serviceProcess.hasSetDispatcher) refuseCall("the global fetch after undici's setGlobalDispatcher");
+    if (!HAS_UNDICI_8) return fetch(input, { ...init, dispatcher: { dispatch } } as object);
     const dispatcher = {
-      dispatch: (options: DispatchOptions, handler: DispatchHandler | ControlledHandler) =>
+      dispatch: (options: DispatchOptions, handler: ControlledHandler) =>
         dispatch(
-          { ...options, headers: withFetchMode(options.headers, input, init) },
+          { ...options, headers: toEarlierHeaders(options.headers, input, init) },
           toDispatchHandler(handler),
         ),
     };
-    return fetch(input, { ...init, dispatcher } as object);
+    return fetch(input, { ...init, dispatcher } as object).catch(throwWithStack);
   };
 }
 
 /**
- * Node 26 omits `sec-fetch-mode` for plain HTTP. This puts the header where earlier versions do, so that a run has the
- * same digest on all of them.
+ * Node 26 omits `sec-fetch-mode` for plain HTTP, and accepts zstd for HTTPS. This returns the headers of earlier
+ * versions, in their order, so that a run has the same digest on all of them.
  */
-function withFetchMode(
+function toEarlierHeaders(
   headers: DispatchOptions['headers'],
   ...[input, init]: Parameters<typeof fetch>
 ): DispatchOptions['headers'] {
   const request = input instanceof Request ? input : undefined;
-  const mode = init?.mode ?? request?.mode ?? 'cors';
-  if (headers['sec-fetch-mode'] === mode) return headers;
   const given = new Headers(init?.headers ?? request?.headers);
-  const entries = Object.entries(headers);
+  const entries = Object.entries(headers).map(([name, value]): readonly [string, string] => [
+    name,
+    name === 'accept-encoding' && !given.has(name) ? value.replace(', zstd', '') : value,
+  ]);
   const place = entries.findIndex(([name]) => HEADERS_AFTER_MODE.includes(name) && !given.has(name));
-  entries.splice(place === -1 ? entries.length : place, 0, ['sec-fetch-mode', mode]);
-  return Object.fromEntries(entries);
+  const mode = init?.mode ?? request?.mode ?? 'cors';
+  const fetchMode = { 'sec-fetch-mode': mode };
+  const before = Object.fromEntries(entries.slice(0, place === -1 ? undefined : place));
+  return { ...before, ...fetchMode, ...Object.fromEntries(entries), ...fetchMode };
+}
+
+/** Node 26 no longer gives an error the stack of the code that awaits `fetch`. */
+function throwWithStack(error: unknown): never {
+  if (error instanceof TypeError) Error.captureStackTrace(error);
+  throw error;
 }
 
 /** Returns a request's headers and a converter for its body, with `boundaryNumber` in any form boundary. */

@@ -157,6 +157,8 @@ export function createHttp(AgentClass: typeof HttpAgent): object {
     ...http,
     // Node's own would connect over the real network.
     WebSocket: undefined,
+    // Node's own would read the real environment, and change the real agents.
+    ...('setGlobalProxyFromEnv' in http && { setGlobalProxyFromEnv: () => () => {} }),
     createServer: (...args: Arguments) =>
       new classes.Server.current(...withResponseClass(args, classes.ServerResponse.current)),
     globalAgent,

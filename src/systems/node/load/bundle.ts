@@ -1,6 +1,6 @@
-import { existsSync } from 'node:fs';
+import { existsSync, realpathSync } from 'node:fs';
 import { builtinModules } from 'node:module';
-import { dirname, join, relative, resolve, sep } from 'node:path';
+import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type * as Esbuild from 'esbuild';
 import { missingFileError } from '../../../base/os/missing-file.ts';
@@ -32,8 +32,8 @@ export interface BundledService {
 
 /** The `#!` line of an executable script, which would be a syntax error inside a function. */
 const HASHBANG = /^#!.*/;
-/** Placeholders that esbuild substitutes for `import.meta.url`, `.dirname` and `.filename`. */
-const IMPORT_META_PLACEHOLDER = /\bimportMeta(Url|Dirname|Filename)\b/g;
+/** Placeholders that esbuild substitutes for `import.meta.url`, `.dirname`, `.filename` and `.main`. */
+const IMPORT_META_PLACEHOLDER = /\bimportMeta(Url|Dirname|Filename|Main)\b/g;
 /**
  * esbuild's helper for TypeScript's experimental decorators. It only counts before the first module comment;
  * a later occurrence belongs to a package that was itself built with esbuild.
@@ -65,7 +65,8 @@ export function bundleService(scenarioFile: string, file: string, hook?: string)
   const [helpers = ''] = code.split(/^\/\/ /m, 1);
   // Decorators may need type metadata, which esbuild cannot emit.
   if (helpers.includes(DECORATOR_HELPER)) refuseDecoratorMetadata(path);
-  const body = fillImportMeta(code.replace(HASHBANG, ''), new Set(sources));
+  const mainFile = hook === undefined ? findEntrySource(path, sources) : undefined;
+  const body = fillImportMeta(code.replace(HASHBANG, ''), new Set(sources), mainFile);
   return {
     script: defineDirnameAndFilename(format === 'esm' ? wrapInAsyncFunction(body) : body, path),
     map: relativizeSourceMap(sourceRoot, map),
@@ -134,6 +135,7 @@ function createBuildOptions(
       'import.meta.url': 'importMetaUrl',
       'import.meta.dirname': 'importMetaDirname',
       'import.meta.filename': 'importMetaFilename',
+      'import.meta.main': 'importMetaMain',
     },
     // Native addons cannot be bundled. Make them empty modules, instead of failing the build.
     loader: { '.node': 'empty' },
@@ -174,6 +176,12 @@ function listSourceFiles(map: string): readonly string[] {
   return sources.map((source) => resolve(source));
 }
 
+/** esbuild follows links, and adds an extension or `index.js` to the path of the entry. */
+function findEntrySource(path: string, sources: readonly string[]): string | undefined {
+  const entry = existsSync(path) ? realpathSync(path) : join(realpathSync(dirname(path)), basename(path));
+  return sources.findLast((source) => [source, source.replace(/(?:\/index)?\.\w+$/, '')].includes(entry));
+}
+
 /** Returns the outermost `node_modules` folders outside the project that contain any of `sources`. */
 function findPackageFolders(projectFolder: string, sources: readonly string[]): readonly string[] {
   const packageFolders = sources.flatMap((path) => {
@@ -195,9 +203,10 @@ function findMissingPackage(text: string): string | undefined {
  * Replaces each `import.meta` placeholder with the path of its module, taken from the comment that esbuild
  * writes at the start of each module.
  */
-function fillImportMeta(script: string, sources: ReadonlySet<string>): string {
+function fillImportMeta(script: string, sources: ReadonlySet<string>, mainFile: string | undefined): string {
   let currentModule = '';
-  const pathsByProperty: Readonly<Record<string, () => string>> = {
+  const pathsByProperty: Readonly<Record<string, () => string | boolean>> = {
+    Main: () => currentModule === mainFile,
     Url: () => pathToFileURL(currentModule).href,
     Dirname: () => dirname(currentModule),
     Filename: () => currentModule,

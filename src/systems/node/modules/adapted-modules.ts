@@ -7,7 +7,7 @@ import v8 from 'node:v8';
 import workerThreads from 'node:worker_threads';
 import { MEMORY_USAGE } from '../process/process-object.ts';
 import type { ModuleContext } from './module-context.ts';
-import { createUnsupportedModule, withUnsupported } from './unsupported-module.ts';
+import { createStubs, createUnsupportedModule, withUnsupported } from './unsupported-module.ts';
 
 const HEAP_LIMIT_BYTES = 2e9;
 
@@ -78,6 +78,8 @@ export function createUtil({ process, requireBuiltin }: ModuleContext): object {
   };
   return {
     ...util,
+    // These use the real timers.
+    ...createStubs(process, 'util', util, ['debounce', 'throttle']),
     debug: debuglog,
     debuglog,
     deprecate: (deprecated: AnyFunction, message: string) =>

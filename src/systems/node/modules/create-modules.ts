@@ -41,7 +41,8 @@ export function createModules(serviceProcess: ServiceProcess): ModuleContext {
     const unchanged = requireUnchanged(name);
     if (unchanged !== undefined) return unchanged;
     if (ADDON_LOADERS.includes(name)) return loadAddon;
-    if (isBuiltin(name)) return createUnsupportedModule(name, serviceProcess);
+    // Some modules, such as `sqlite`, exist only with the prefix.
+    if (isBuiltin(`node:${name}`)) return createUnsupportedModule(name, serviceProcess);
     throw Object.assign(new Error(`Cannot find module '${name}'`), { code: 'MODULE_NOT_FOUND' });
   };
   const context: ModuleContext = {

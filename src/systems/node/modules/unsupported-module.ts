@@ -1,4 +1,5 @@
 import { createStandIn } from '../../sandbox/globals/stand-in.ts';
+import { suggestCommand } from '../process/load-advice.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
 
 /** The advice to include in the error message, by module or function. */
@@ -10,8 +11,13 @@ const ALTERNATIVES: Readonly<Record<string, string>> = {
   'fs.watch': 'read the file again, by a timer',
   'fs.watchFile': 'read the file again, by a timer',
   'fs.promises.watch': 'read the file again, by a timer',
+  'module.createRequire': 'use import, which also loads CommonJS packages and JSON',
+  sqlite: 'keep the data in a service with `command: node FILE`',
   tty: 'write to process.stdout',
+  'util.debounce': 'use setTimeout',
+  'util.throttle': 'use setTimeout',
   worker_threads: 'do that work in the process itself, or leave it out where NODE_ENV is test',
+  zlib: 'use ZipBuffer, with the functions of node:fs',
 };
 
 /**
@@ -21,7 +27,11 @@ const ALTERNATIVES: Readonly<Record<string, string>> = {
  */
 export function createUnsupportedModule(name: string, process: ServiceProcess): object {
   const [moduleName = name] = name.split('/');
-  const defaultAdvice = ALTERNATIVES[moduleName] ?? 'leave it out where NODE_ENV is test';
+  const command = moduleName === 'sqlite' ? suggestCommand(process.plan) : undefined;
+  const defaultAdvice =
+    command === undefined
+      ? (ALTERNATIVES[moduleName] ?? 'leave it out where NODE_ENV is test')
+      : `use ${command}`;
   const createStub = (path: string): object => {
     const throwUnsupported = (): never => {
       throw process.refuse(`${path} is not simulated: ${ALTERNATIVES[path] ?? defaultAdvice}`);
@@ -40,6 +50,19 @@ export function createUnsupportedModule(name: string, process: ServiceProcess): 
     return createStandIn({ get, use: throwUnsupported });
   };
   return createStub(name);
+}
+
+/** Returns stubs for those of `names` that this version of Node exports. */
+export function createStubs(
+  process: ServiceProcess,
+  name: string,
+  realModule: object,
+  names: readonly string[],
+): object {
+  const unsupported = createUnsupportedModule(name, process);
+  return Object.fromEntries(
+    names.filter((key) => key in realModule).map((key) => [key, Reflect.get(unsupported, key)]),
+  );
 }
 
 /**

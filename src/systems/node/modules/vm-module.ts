@@ -78,6 +78,7 @@ function createSimulatedContext(
     Date: localizeDate(defineDate(loop, realm)),
     FinalizationRegistry: InertFinalizationRegistry,
     Intl: globals['Intl'],
+    ...('Temporal' in globalThis && { Temporal: globals['Temporal'] }),
     WeakRef: StrongRef,
   };
   // Not enumerable, so that they do not show up when a program lists the sandbox's keys.

@@ -1,6 +1,7 @@
 import { Transform, type TransformCallback } from 'node:stream';
 import zlib from 'node:zlib';
 import type { ServiceProcess } from '../process/service-process.ts';
+import { createStubs } from './unsupported-module.ts';
 
 /** A synchronous function of `zlib`, which compresses or decompresses. */
 type Convert = (bytes: Buffer, options?: object) => Buffer;
@@ -17,6 +18,7 @@ const STREAMS: Readonly<Record<string, string>> = {
   Inflate: 'inflate',
   InflateRaw: 'inflateRaw',
   Unzip: 'unzip',
+  ...('zstdCompress' in zlib && { ZstdCompress: 'zstdCompress', ZstdDecompress: 'zstdDecompress' }),
 };
 
 /**
@@ -41,7 +43,9 @@ export function createZlib(process: ServiceProcess): object {
       [`create${name}`, (options?: object) => new Stream(options)],
     ];
   });
-  return { ...zlib, ...(Object.fromEntries(entries) as object) };
+  // These would open the files of the real machine.
+  const stubs = createStubs(process, 'zlib', zlib, ['ZipFile', 'zipFiles']);
+  return { ...zlib, ...stubs, ...(Object.fromEntries(entries) as object) };
 }
 
 /** Creates a class such as `Gzip`, which collects its input and converts all of it at the end. */

@@ -138,6 +138,10 @@ class DatagramSocket extends EventEmitter {
     else transmit(peer.address);
   }
 
+  async [Symbol.asyncDispose](): Promise<void> {
+    if (!this.#isClosed) await new Promise<void>((resolve) => this.close(resolve));
+  }
+
   close(callback?: () => void): this {
     this.#checkRunning();
     if (callback !== undefined) this.once('close', callback);

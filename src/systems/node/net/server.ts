@@ -136,6 +136,10 @@ export class SimulatedServer extends EventEmitter {
     return this;
   }
 
+  async [Symbol.asyncDispose](): Promise<void> {
+    if (this.listening) await new Promise((resolve) => this.close(resolve));
+  }
+
   /** Emits `close` if the server has stopped listening and has no sockets left. */
   closeIfDone(): void {
     if (this.bound === undefined && this.sockets.size === 0)

@@ -1,4 +1,5 @@
 import crypto from 'node:crypto';
+import { promisify } from 'node:util';
 import { defineCrypto } from '../../sandbox/globals/define-crypto.ts';
 import type { ServiceProcess } from './service-process.ts';
 import { createSubtleCrypto } from './subtle-crypto.ts';
@@ -6,8 +7,11 @@ import { createSubtleCrypto } from './subtle-crypto.ts';
 type Callback = (error: unknown, ...results: unknown[]) => void;
 type Compute = (...args: unknown[]) => unknown;
 
-/** The functions that Node runs in its thread pool. Each has a variant whose name ends in `Sync`. */
-const THREAD_POOL_FUNCTIONS = ['hkdf', 'pbkdf2', 'scrypt'];
+/** The functions that Node runs in its thread pool. Each has a variant whose name ends in `Sync`, or its callback is optional. */
+const THREAD_POOL_FUNCTIONS = [
+  ...['argon2', 'checkPrime', 'decapsulate', 'diffieHellman', 'encapsulate', 'generateKey', 'generatePrime'],
+  ...['hkdf', 'pbkdf2', 'scrypt', 'sign', 'verify'],
+].filter((name) => name in crypto);
 
 /** Creates the `crypto` module of a simulated process: Node's own, with seeded bytes and no thread pool. */
 export function createCrypto(process: ServiceProcess): object {
@@ -38,8 +42,18 @@ export function createCrypto(process: ServiceProcess): object {
   const nodeCrypto = crypto as object as Readonly<Record<string, Compute>>;
   const asyncFunctions = THREAD_POOL_FUNCTIONS.map((name) => [
     name,
-    withOptionalCallback((...args) => nodeCrypto[`${name}Sync`]?.(...args)),
+    withOptionalCallback((...args) => (nodeCrypto[`${name}Sync`] ?? nodeCrypto[name])?.(...args)),
   ]);
+  const generatePair = withOptionalCallback(crypto.generateKeyPairSync as Compute);
+  const generateKeyPair = (...args: unknown[]): unknown =>
+    generatePair(...args.slice(0, -1), (_: null, pair: crypto.KeyPairKeyObjectResult) =>
+      (args.at(-1) as Callback)(null, pair.publicKey, pair.privateKey),
+    );
+  // The first 48 bits are the time. Source: RFC 9562, §5.7.
+  const randomUUIDv7 = (): string => {
+    const time = Math.floor(process.wallClock).toString(16).padStart(12, '0');
+    return `${time.slice(0, 8)}-${time.slice(8)}-7${randomUUID().slice(15)}`;
+  };
   const webCrypto = Object.create(crypto.webcrypto, {
     getRandomValues: { value: getRandomValues },
     randomUUID: { value: randomUUID },
@@ -48,6 +62,8 @@ export function createCrypto(process: ServiceProcess): object {
   return {
     ...crypto,
     ...Object.fromEntries(asyncFunctions),
+    ...('randomUUIDv7' in crypto && { randomUUIDv7 }),
+    generateKeyPair: Object.assign(generateKeyPair, { [promisify.custom]: promisify(generatePair) }),
     getRandomValues,
     randomUUID,
     randomBytes: withOptionalCallback(randomBytes),

@@ -6,7 +6,7 @@ import { InertFinalizationRegistry, StrongRef } from '../../sandbox/globals/weak
 import { createFetch } from '../http/fetch.ts';
 import { defineLazily } from './define-lazily.ts';
 import { createFunctionConstructor, evaluateWithGlobals } from './evaluate-text.ts';
-import { createIntl, localizeDate } from './locale.ts';
+import { createIntl, createNavigator, createTemporal, localizeDate } from './locale.ts';
 import type { ServiceProcess } from './service-process.ts';
 import type { TimersModule } from './timers.ts';
 
@@ -67,6 +67,9 @@ const GLOBAL_FACTORIES: Readonly<Record<string, CreateGlobal>> = {
   FinalizationRegistry: () => InertFinalizationRegistry,
   Intl: (process) => createIntl(() => process.wallClock),
   Math: ({ loop }) => Object.create(Math, { random: { value: () => randomFraction(loop) } }),
+  PerformanceObserver: (_, requireBuiltin) =>
+    Reflect.get(requireBuiltin('perf_hooks') as object, 'PerformanceObserver'),
+  ...('Temporal' in globalThis && { Temporal: (process) => createTemporal(() => process.wallClock) }),
   WeakRef: () => StrongRef,
   WebAssembly: createWebAssembly,
   clearImmediate: fromTimers('clearImmediate'),
@@ -76,6 +79,7 @@ const GLOBAL_FACTORIES: Readonly<Record<string, CreateGlobal>> = {
   crypto: (_, requireBuiltin) => (requireBuiltin('crypto') as { readonly webcrypto: object }).webcrypto,
   fetch: (process, require) =>
     createFetch(process, createLazyRequest(require, 'http'), createLazyRequest(require, 'https')),
+  ...('navigator' in globalThis && { navigator: createNavigator }),
   performance: (_, requireBuiltin) =>
     (requireBuiltin('perf_hooks') as { readonly performance: object }).performance,
   process: (_, requireBuiltin) => requireBuiltin('process'),

@@ -91,6 +91,35 @@ export function createIntl(now: () => number): object {
   return Object.create(Intl, Object.fromEntries(properties)) as object;
 }
 
+/** The part of `Temporal` that is used here. Node's type declarations omit it. */
+interface TemporalClasses {
+  readonly Instant: {
+    fromEpochMilliseconds(ms: number): { toZonedDateTimeISO(zone: unknown): Record<string, () => unknown> };
+  };
+}
+
+/** Creates a `Temporal` whose `Now` defaults to the fixed time zone, and takes the time from `now`. */
+export function createTemporal(now: () => number): object {
+  const temporal = Reflect.get(globalThis, 'Temporal') as TemporalClasses;
+  const instant = () => temporal.Instant.fromEpochMilliseconds(Math.floor(now()));
+  const zonedDateTimeISO = (zone: unknown = TIME_ZONE) => instant().toZonedDateTimeISO(zone);
+  const Now = {
+    instant,
+    zonedDateTimeISO,
+    timeZoneId: () => TIME_ZONE,
+    plainDateTimeISO: (zone?: unknown) => zonedDateTimeISO(zone)['toPlainDateTime']?.(),
+    plainDateISO: (zone?: unknown) => zonedDateTimeISO(zone)['toPlainDate']?.(),
+    plainTimeISO: (zone?: unknown) => zonedDateTimeISO(zone)['toPlainTime']?.(),
+  };
+  return Object.create(temporal, { Now: { value: Now, writable: true, configurable: true } }) as object;
+}
+
+/** Creates the `navigator` of a host. It has no `locks`, which need the real event loop. */
+export function createNavigator(): object {
+  const { userAgent } = Reflect.get(globalThis, 'navigator') as { readonly userAgent: string };
+  return { hardwareConcurrency: 1, language: LOCALE, languages: [LOCALE], platform: 'linux x64', userAgent };
+}
+
 /** Returns the classes of `Intl` that take a locale, by name. */
 function listFormatters(intl: object): Readonly<Record<string, Formatter>> {
   const properties = Object.getOwnPropertyNames(intl).map((name) => [name, Reflect.get(intl, name)] as const);

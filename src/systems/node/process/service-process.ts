@@ -16,7 +16,9 @@ import { Handle } from '../../sandbox/globals/timers.ts';
 import { WORKING_DIRECTORY } from '../fs/initial-files.ts';
 import type { ServiceFolder } from '../fs/service-folder.ts';
 import type { OriginTracker } from '../origins/origin-tracker.ts';
+import { withBlobStreams } from './blob-streams.ts';
 import { runAndDrainJobs, withRejectionHandler } from './drain-jobs.ts';
+import { EXIT_SENTINEL, isBetweenRuns, withLateCallbacksIgnored } from './late-callbacks.ts';
 import { addLoadAdvice } from './load-advice.ts';
 import { withServiceLocale } from './locale.ts';
 import { type StackTranslator, withServiceStacks } from './stack.ts';
@@ -32,9 +34,6 @@ const HARMLESS_SIGNALS = ['SIGCHLD', 'SIGCONT', 'SIGPIPE', 'SIGURG', 'SIGUSR1', 
 
 /** Source: Node, "Exit codes". */
 const UNSETTLED_AWAIT_STATUS = 13;
-
-/** Thrown by `process.exit` to stop the running code. */
-const EXIT_SENTINEL = new Error('the process has exited');
 
 /** The process whose step is executing. Service code runs only within steps, so there is at most one. */
 let currentProcess: ServiceProcess | undefined;
@@ -157,7 +156,7 @@ export class ServiceProcess {
     const uncaught = this.#uncaught;
     this.#uncaught = undefined;
     if (uncaught !== undefined && this.serviceFolder !== undefined)
-      addLoadAdvice(uncaught.error, { file: this.plan.file ?? '', isLoading: this.#isLoading });
+      addLoadAdvice(uncaught.error, this.plan, { isLoading: this.#isLoading });
     this.#isLoading = false;
     if (uncaught !== undefined) throw uncaught.error;
   }
@@ -304,13 +303,14 @@ export class ServiceProcess {
   }
 
   /**
-   * Runs part of a simulation with the process-wide settings that services need (locale, stack format and
-   * rejection handler), and restores them afterward.
+   * Runs part of a simulation with the process-wide settings that services need (locale, stack format,
+   * streams of blobs and rejection handler), and restores them afterward.
    */
   static runWithServiceSettings<T>(callback: () => T, translator: StackTranslator): T {
-    const runWithStacks = (): T => withServiceStacks(callback, translator);
+    const runWithStacks = (): T => withServiceStacks(() => withBlobStreams(callback), translator);
+    const runWithHandler = (): T => withRejectionHandler(runWithStacks, ServiceProcess.#handleRejection);
     try {
-      return withServiceLocale(() => withRejectionHandler(runWithStacks, ServiceProcess.#handleRejection));
+      return withLateCallbacksIgnored(() => withServiceLocale(runWithHandler));
     } finally {
       currentProcess = undefined;
     }
@@ -324,6 +324,7 @@ export class ServiceProcess {
 
   /** The process whose step is executing. Throws outside a step. */
   static get running(): ServiceProcess {
+    if (currentProcess === undefined && isBetweenRuns()) throw EXIT_SENTINEL;
     return must(currentProcess, 'a running process');
   }
 }

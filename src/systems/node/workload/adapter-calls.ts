@@ -9,6 +9,7 @@ import { DELETED_KEY } from '../../../sim/scenario/workload.ts';
 import { type Reject, toText } from '../../../sim/scenario/workloads/adapter-function.ts';
 import { CustomProtocolError } from '../../sandbox/custom-protocol-error.ts';
 import { getMessage } from '../../sandbox/error-context.ts';
+import { addLoadAdvice } from '../process/load-advice.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
 import type { AdapterContext } from './adapter.ts';
 
@@ -70,7 +71,10 @@ export class AdapterCalls {
           ),
         );
       },
-      (error: unknown) => fail(`throws ${getMessage(error)}`, isConnectionError(error)),
+      (error: unknown) => {
+        addLoadAdvice(error, this.#process.plan);
+        fail(`throws ${getMessage(error)}`, isConnectionError(error));
+      },
     );
   }
 }
