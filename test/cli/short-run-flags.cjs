@@ -13,7 +13,11 @@ const SIMULATING = [
   'replay',
   'shrink',
 ];
-const FLAGS = ['--max-inlined-bytecode-size-cumulative=100', '--interrupt-budget=500000'];
+// Both delay the compiler about sevenfold. Node 22 has replaced the first by the second.
+const DELAY = process.version.startsWith('v20.')
+  ? '--interrupt-budget=500000'
+  : '--invocation-count-for-turbofan=22000';
+const FLAGS = ['--max-inlined-bytecode-size-cumulative=100', DELAY];
 
 // V8 rejects a code cache under other flags, so they are set after the bundle has been loaded.
 if (SIMULATING.includes(process.argv[2]))

@@ -55,5 +55,6 @@ needs(TRACER).test('a sweep stops without a verdict when the machine allows too 
 });
 
 needs(TRACER).test('a sweep stops without a verdict when a program dies of a limit on memory', (t) => {
-  checkSweepStops(t, 'ulimit -d 800000;', "perl -e '$size = 9e8; $all = q(x) x $size'", /run out of memory/);
+  // Each thread of Node 26 reserves 512 MB for code, which counts against the limit.
+  checkSweepStops(t, 'ulimit -d 3000000;', "perl -e '$size = 4e9; $all = q(x) x $size'", /run out of memory/);
 });

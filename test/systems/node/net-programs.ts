@@ -274,13 +274,14 @@ export const PROGRAMS: Readonly<Record<string, string>> = {
       `a client of HTTP/2 sees ${name}`,
       `const server = http2.createServer().on('stream', (stream) => { stream.on('error', () => {}); ${serve} });
       const port = await listen(server);
-      if (${serve === ''}) await next(server.close(), 'close');
+      if (${serve === ''}) await new Promise((resolve) => server.close(resolve));
       const session = http2.connect('http://' + HOST + ':' + port).on('error', () => {});
       const request = session.request(), hasData = next(request, 'data'), seen = [0];
       request.on('data', ({ length }) => seen[0] += length);
       for (const event of ['response', 'trailers', 'aborted', 'end', 'error']) request.on(event, (detail) => seen.push(detail?.code ?? event));
       await next(request, 'close');
-      return seen;`,
+      // Newer versions of nghttp2 end the whole session for a short body, and older ones only its stream.
+      return seen.map((one) => one === 'ERR_HTTP2_ERROR' ? 'ERR_HTTP2_STREAM_ERROR' : one);`,
     ]),
   ),
 };

@@ -69,7 +69,7 @@ let sent = 0;
 let received = 0;
 const fill = () => { while (sent < 4e6) { sent += 1e4; if (!socket.write('x'.repeat(1e4))) { console.log('full'); return; } } socket.end(); };
 socket.on('drain', fill);
-socket.on('readable', () => setTimeout(() => { received += socket.read()?.length ?? 0; }, 20));
+socket.on('readable', () => setTimeout(() => { for (let chunk; (chunk = socket.read()); ) received += chunk.length; }, 20));
 socket.on('end', () => console.log(received));
 fill();`;
   const { printed } = await runPrograms(t, { server: ECHO, client });

@@ -1,5 +1,5 @@
-import { copyFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { copyFileSync, mkdirSync, symlinkSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { runApplication } from '../../../cli/application.ts';
 import { needs, TRACER } from '../../../needs.ts';
 import { writeProject } from '../../../systems/compose/project.ts';
@@ -26,10 +26,13 @@ for (const [name, title, expected] of [
       'server.js': SERVER,
       'orrery.yaml': `services:
   cache: { use: redis }
-  app: { command: ./${name} server.js, port: 3000, after: cache }
+  app: { command: bin/${name} server.js, port: 3000, after: cache }
 clients:
   user: { command: "curl -fsS -X POST http://app:3000/count" }`,
     });
-    copyFileSync(process.execPath, join(folder, name));
+    mkdirSync(join(folder, 'bin'));
+    copyFileSync(process.execPath, join(folder, 'bin', name));
+    // Some builds of Node load their libraries from the folder beside that of the executable.
+    symlinkSync(join(dirname(process.execPath), '../lib'), join(folder, 'lib'));
     t.regex(runApplication(['race', '--quick', '--workers', '1'], folder).stdout, expected);
   });
