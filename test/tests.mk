@@ -1,7 +1,7 @@
 # The rules behind the Makefile's targets for tests and lint.
 
 # The runner knows the suites, and refuses any other name.
-suite-goals := $(filter-out test-real test-all test-arm64,$(filter test-%,$(MAKECMDGOALS)))
+suite-goals := $(filter-out test-real test-all test-internals test-arm64,$(filter test-%,$(MAKECMDGOALS)))
 # Takes suites of test/suites.ts.
 run-tests = sh test/run-tests.sh $@ $(or $(FILE),$(1))
 
@@ -9,6 +9,14 @@ test-browser test-cli test-store: dist/.site
 test-package: dist/.packed
 $(suite-goals): test-%: Application dist/.tests
 	@$(call run-tests,$*)
+
+# The tests that depend on the internals of Node or V8, which CI runs on the oldest Node too.
+internal-tests := test/systems/node test/systems/sandbox test/store/server/rest test/store/server/memory-limit.test.ts \
+  test/store/server/storage/json-file.test.ts $(patsubst %,test/determinism/%.test.ts,recorded surroundings.cli) \
+  $(patsubst %,test/systems/native/%.test.ts,origins runtimes watched-program)
+.PHONY: test-internals
+test-internals: Application dist/.tests
+	@$(call run-tests,$(internal-tests))
 
 dist/.tests: dist/.sources test/tsconfig.json $(shell find test -mindepth 1)
 	@$(call tsc,-b test)
