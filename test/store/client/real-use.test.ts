@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import test, { type ExecutionContext } from 'ava';
 import { Client, type ClientOptions } from '../../../src/store/client/client.ts';
 import { temporaryFolder } from '../../cli/application.ts';
-import { openLoneServer } from '../server/lone-server.ts';
+import { openLoneServer, openReplicas } from '../server/lone-server.ts';
 import { freePorts, until } from '../server/running.ts';
 
 function connect(
@@ -140,4 +140,15 @@ test.serial('a slow request stays at a node that shows that it is ready', async 
   const client = connect(t, { address }, { nodes: [address, await listen()] });
   t.like(await client.txn({ delete: ['a'] }), { status: 200, address });
   t.is(requestCount, 1);
+});
+
+test.serial('a client that only lists discovers the other nodes, and outlives its own', async (t) => {
+  const [first] = await openReplicas(t, 3);
+  await connect(t, first).put('k', 1);
+  const client = connect(t, first);
+  const list = async () => (await client.list().next()).value?.key;
+  // The ring is fetched beside the first request, so it has arrived after a few more.
+  for (let round = 0; round < 10; round += 1) t.is(await list(), 'k');
+  await first.close();
+  t.is(await until('a listing', () => list().catch(() => undefined)), 'k');
 });

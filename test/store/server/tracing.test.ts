@@ -197,6 +197,30 @@ test.serial('what a shared timer sends stays in the trace of its own request', a
   t.deepEqual(exported.flatMap(({ name, traceId }) => (name === 'fetch' ? traceId : [])).sort(), traceIds);
 });
 
+for (const [waiters, path, body] of [
+  ['transactions', '/txn', { put: [{ key: 'hot', value: 1 }] }],
+  // Each lease runs out, since a release would grant the lock in the releaser's own request.
+  ['lock waiters', '/locks/hot', { holder: 'me', ttl_ms: 100, wait_ms: 30_000 }],
+] as const)
+  test.serial(`${waiters} that queue for one key keep the spans of their replicas`, async (t) => {
+    const { otlpEndpoint, exported } = await openCollector(t);
+    // With a long timeout, a waiter is woken by its predecessor, and not by its own timer.
+    const servers = await openReplicas(t, 3, { otlpEndpoint, operationTimeoutMs: 10_000 });
+    const traceIds = [...'1234'].map((digit) => digit.repeat(32));
+    for (const { status } of await Promise.all(
+      traceIds.map((id) =>
+        send('POST', `http://${servers[0].address}${path}`, JSON.stringify(body), {
+          traceparent: `00-${id}-${'1'.repeat(16)}-01`,
+        }),
+      ),
+    ))
+      t.is(status, 200);
+    await Promise.all(servers.map(({ close }) => close()));
+    const isTraced = (id: string) =>
+      exported.some(({ name, traceId }) => name === 'accept' && traceId === id);
+    t.deepEqual(traceIds.filter(isTraced), traceIds);
+  });
+
 test.serial('failed exports are logged once', async (t) => {
   let exportCount = 0;
   const collector = await listen(t, (_, response) => {
