@@ -13,6 +13,8 @@ workload: { kind: crud, clients: 8, keys: 30, operations: 1000, start: 50, think
 faults:
   # Nothing is lost yet, so these reads must succeed. No checker demands that of the random ones.
   - { at: 40, operation: { create: apple, value: red } }
+  - { at: 41, operation: { create: olive, value: green } }
+  - { at: 42, operation: { create: almond, value: ripe } }
   - { at: 50, slow: { replicas-of: apple, ranks: [secondary, tertiary] }, by: 3, until: 60 }
   - { at: 50, operation: { read: apple, expect: red } }
   - { at: 51, operation: { read: apple, expect: red } }
@@ -23,8 +25,15 @@ faults:
   - { at: 100, partition: minority, until: 105 }
   - { at: 130, join: n5 }
   - { at: 190, partition: { isolate: random }, until: 250 }
+  # The node that is cut off must not call a key missing. With hashKey and hashNode, none of these nodes is a replica of its key.
+  - { at: 240, operation: { update: apple, value: one, by: n1 } }
+  - { at: 241, operation: { update: almond, value: two, by: n2 } }
+  - { at: 242, operation: { update: olive, value: three, by: n3 } }
+  - { at: 246, operation: { update: apple, value: four, by: n4 } }
+  - { at: 247, operation: { update: almond, value: five, by: n5 } }
   - { at: 310, crash: n3 }
-  # Nobody notices this restart. It comes last, since a change of the ring would repair it.
+  # Nobody notices this restart. It comes last, since a change of the ring would repair it. The replicas of olive include
+  # node 2, and neither they nor the value have changed for long.
   - { at: 370, crash: n2, until: 376 }
 # The clients stop at tick 400, and node 3 stays down.
 heal: { at: 400, play: false }

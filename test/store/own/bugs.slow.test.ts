@@ -187,6 +187,12 @@ const SKIPPED_LESSONS: readonly (readonly [bug: string, name: string, why: RegEx
     /the create of Hanoi at tick 506 should get failed/,
     ['held !== undefined && held.value !== null', '!!held?.value'],
   ],
+  [
+    'cuts a value at its first space',
+    DELETED,
+    /a copy differs from what the client wrote/,
+    ['? operation.value :', "? operation.value.split(' ')[0] :"],
+  ],
   ['trusts its ring of one', RANDOM, /\((update|delete) of \S+\) answered not-found/, TRUSTS_ITSELF],
   [
     'copies an entry only after a change',
