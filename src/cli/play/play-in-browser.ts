@@ -21,6 +21,7 @@ import { formatFragment } from './link.ts';
 import { NO_CHANGES, RunRoutes } from './run-routes.ts';
 import { SessionRoute } from './session-route.ts';
 import { findOrBuildSite } from './site.ts';
+import { waitForStopSignal } from './stop-signals.ts';
 
 export interface PlayOptions extends Omit<RunTarget, 'target'> {
   /** A run's output folder, or a testcase file. If `undefined`, the player opens an example. */
@@ -62,9 +63,7 @@ export async function playInBrowser({
 
 async function serve(handler: RequestListener, pagePath: string, port: number): Promise<ExitStatus> {
   const server = createServer(handler);
-  const stopped = new Promise<void>((resolve) => {
-    for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => resolve());
-  });
+  const stopped = waitForStopSignal();
   await new Promise<void>((resolve, reject) => {
     server.once('error', reject).listen(port, '127.0.0.1', resolve);
   }).catch((error: unknown) => {

@@ -17,6 +17,7 @@ import { runsServices } from '../../runner/run/scenario-kind.ts';
 import { findScripts } from '../../sim/nemesis/interpreter.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { parseChanges } from './parse-changes.ts';
+import { runKillably } from './stop-signals.ts';
 
 export const NO_CHANGES = 'a finding of race runs without faults; edit race.schedule in its scenario instead';
 
@@ -66,7 +67,7 @@ export class RunRoutes {
         return withoutExpectedViolations(changeScenario(this.#played, changes));
       };
       // Services cannot be simulated from inside a promise callback.
-      const json = await runInMacrotask(() => recordAsJson(change(), this.#run.file));
+      const json = await runInMacrotask(() => runKillably(() => recordAsJson(change(), this.#run.file)));
       reply(response, 200, 'application/json', json);
     } catch (error) {
       if (isUserError(error)) reply(response, 422, 'text/plain', error.message);

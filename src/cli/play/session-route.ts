@@ -10,6 +10,7 @@ import type { RunRequest, Simulator } from '../../runner/report/session/simulato
 import { type CustomProtocol, hasNodeProcesses } from '../../sim/scenario/protocol-program.ts';
 import { runWithTimeLimit } from '../../systems/sandbox/load/watchdog.ts';
 import { isFromThisPage, reply } from './run-routes.ts';
+import { runKillably } from './stop-signals.ts';
 
 /** A page that is reloaded does not close its runs. */
 const MAX_OPEN_RUNS = 16;
@@ -35,7 +36,7 @@ export class SessionRoute {
     if (request.method !== 'POST' || request.url !== '/session' || !isFromThisPage(request)) return false;
     void readJson(request)
       .catch(() => undefined)
-      .then((call) => formatReply({ ok: this.#call(call) }))
+      .then((call) => formatReply({ ok: runKillably(() => this.#call(call)) }))
       .catch((error: Error) =>
         formatReply(isUserError(error) ? { mistake: error.message } : { bug: error.stack }),
       )

@@ -38,6 +38,7 @@ import { formatSweepName } from '../../runner/search/sweep/sweep-name.ts';
 import { listBaselineRemarks } from '../../sim/scenario/scenario.ts';
 import { listSettingRemarks } from '../../sim/scenario/setting-remarks.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';
+import { isStartScript } from '../../systems/line-protocol/load.ts';
 import { adviseOnSweptFinding } from '../format-passed-finding.ts';
 import { err, out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
@@ -92,6 +93,10 @@ export async function sweepTestcases(flags: SweepFlags, defaults: SweepDefaults)
     return texts.map((text) => (testcases.length === 1 ? text : `${name}: ${text}`));
   });
   if (flags.coverage && flags.resume) notes.push('code coverage leaves out the runs before --resume');
+  if (flags.resume && flags.protocol !== undefined && isStartScript(flags.protocol))
+    err.line(
+      `warning: --resume cannot see edits of the code that ${flags.protocol} starts; after an edit, sweep without it`,
+    );
   const settingNotes = listSettingNotes(testcases);
   if (flags.csv || flags.json) err.lines(settingNotes.map((note) => `note: ${sanitize(note)}`));
   const hints = {

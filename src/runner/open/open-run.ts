@@ -97,10 +97,12 @@ function buildRun(file: string, seed: number | undefined, flags: Variation): Ope
 }
 
 /** Warns if `digest`, from rerunning, differs from the digest of the saved run. */
-export function warnIfRunDiffers({ file, saved }: OpenedRun, digest: string, warn: Warn): void {
+export function warnIfRunDiffers({ file, saved, protocol }: OpenedRun, digest: string, warn: Warn): void {
   if (saved === undefined || saved.digest === digest) return;
   const versions = saved.version === version ? '' : ` (from version ${saved.version} to ${version})`;
+  const node =
+    protocol === undefined ? '' : `, or ${protocol} was edited or does not repeat, which verify shows`;
   warn(
-    `this run differs from the saved one, with digest ${digest} instead of ${saved.digest}: either ${file} or Orrery${versions} has changed`,
+    `this run differs from the saved one, with digest ${digest} instead of ${saved.digest}: either ${file} or Orrery${versions} has changed${node}`,
   );
 }

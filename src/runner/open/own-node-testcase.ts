@@ -1,11 +1,11 @@
 /** Loads a testcase with `--protocol`, which runs the user's own node in place of the built-in one. */
 
-import { readFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
-import { attempt } from '../../base/lib/attempt.ts';
+import { existsSync, readFileSync } from 'node:fs';
+import { basename, extname, join } from 'node:path';
+import { attempt, catchError } from '../../base/lib/attempt.ts';
 import { findSimilarName } from '../../base/lib/similar-name.ts';
 import { joinWithAnd, joinWithOr } from '../../base/lib/words.ts';
-import { badUsage } from '../../base/os/user-error.ts';
+import { badInput, badUsage, UserError } from '../../base/os/user-error.ts';
 import { type CheckerName, OWN_NODE_CHECKERS } from '../../sim/scenario/expectation.ts';
 import { findRefusal } from '../../sim/scenario/file/fault-refusals.ts';
 import type { ScenarioFile } from '../../sim/scenario/file/scenario-fields.ts';
@@ -14,6 +14,7 @@ import type { CustomProtocol, NodeSettings } from '../../sim/scenario/protocol-p
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { findAtomicWorkload } from '../../sim/scenario/workload.ts';
 import {
+  adviseOnScript,
   hashNodeProgram,
   isNodeProgram,
   loadNodeProgram,
@@ -36,7 +37,7 @@ export function prepareOwnNodeTestcase(source: TestcaseText, nodeFile: string): 
   const { file, text, set = {} } = source;
   const obstacle = isScenarioFile(file) ? findObstacle(parseScenario(text, file), nodeFile) : undefined;
   if (obstacle !== undefined) throw badUsage(`${file} cannot run with --protocol: ${obstacle}`);
-  const bundle = isNodeProgram(nodeFile) ? undefined : (source.program ?? bundleProtocol('.', nodeFile));
+  const bundle = isNodeProgram(nodeFile) ? undefined : (source.program ?? bundleNode(nodeFile));
   const program = bundle === undefined ? loadNodeProgram(nodeFile) : loadProgram(bundle, nodeFile);
   const scenarioValues: Record<string, string> = {};
   const settings: Record<string, unknown> = {};
@@ -61,6 +62,15 @@ export function prepareOwnNodeTestcase(source: TestcaseText, nodeFile: string): 
     source: { ...source, program: bundle ?? hashNodeProgram(nodeFile) },
     build: (seed) => withOwnNode(plain.build(seed), protocol, { file, isShipped }, remarks),
   };
+}
+
+/** A file without an extension counts as JavaScript, unless it begins with `#!`. */
+function bundleNode(nodeFile: string): string {
+  const bundle = catchError(UserError, () => bundleProtocol('.', nodeFile));
+  if (typeof bundle === 'string') return bundle;
+  throw extname(nodeFile) === '' && existsSync(nodeFile)
+    ? badInput(bundle.message + adviseOnScript(nodeFile))
+    : bundle;
 }
 
 /** Says why a value of `--set` does not reach the node. */

@@ -76,12 +76,18 @@ export class NodeConnection {
       if (typeof line !== 'string') throw describeEnd(line, event, printed);
       if (line.startsWith('@{')) {
         const done = makeCall(line, node);
-        if (done !== undefined) return done;
-      } else if (line.includes('@{"call"'))
+        if (done === undefined) continue;
+        // Nothing follows `hello`, so a surplus line does no harm there.
+        if (event === 'hello' || !this.#process.hasUnreadCall()) return done;
+        throw new CustomProtocolError(
+          'it wrote a second done, or another call after done, in this event or an earlier one; end each event with exactly one done',
+        );
+      }
+      if (line.includes('@{"call"'))
         throw new CustomProtocolError(
           `it wrote ${shorten(line)}; end each print with a line break, so that a call begins its line`,
         );
-      else if (line.trim() !== '' && printed.push(line) <= MAX_LOGGED_LINES + 1)
+      if (line.trim() !== '' && printed.push(line) <= MAX_LOGGED_LINES + 1)
         node?.note(printed.length > MAX_LOGGED_LINES ? '(further prints are left out)' : line.trimEnd());
     }
   }
@@ -120,7 +126,9 @@ function makeCall(line: string, node: StoreContext | undefined): Fields | undefi
   const types = CALLS.get(call) ?? refuse(`allowed in "call": ${joinWithOr([...CALLS.keys()].map(String))}`);
   if (call === 'done') return fields;
   if (node === undefined)
-    return refuse('hello, replicas, records and state are questions, so answer them only with done');
+    return refuse(
+      'hello, replicas, records and state are questions, so answer them only with done, and check that no earlier event has got a second done',
+    );
   // JSON.parse has rounded such a number, and the receiver would get another one.
   if (/\d{16}/.test(line) && hasUnsafeInteger(fields)) refuse('send a number beyond 2^53 as a text');
   const values = Object.entries(types).map(([name, type]) =>

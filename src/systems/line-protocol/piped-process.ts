@@ -6,6 +6,8 @@ import { quoteWord } from '../native/command-words.ts';
 import { tryFindProgram } from '../native/environment.ts';
 import { getLauncher } from '../native/launcher.ts';
 import { LineSplitter } from '../native/line-splitter.ts';
+import { OUT_OF_PROCESS_IDS } from '../native/shortage.ts';
+import { ShortageError } from '../sandbox/tracer-error.ts';
 
 export const MAX_LINE_MIB = 4;
 export const MAX_OUTPUT_MIB = 16;
@@ -21,7 +23,7 @@ export type OutputEnd =
 
 /**
  * A process with which this thread exchanges lines synchronously, over named pipes. It needs only a POSIX shell. The
- * launcher starts it in a process group of its own, and kills that group if Orrery dies.
+ * launcher starts it in a session of its own, and kills that session if Orrery dies.
  */
 export class PipedProcess {
   readonly pid: number;
@@ -48,12 +50,13 @@ export class PipedProcess {
     launcher.run(
       `{ ${command}; printf '\\n\\0exit %s\\n' $?; } <${quoteWord(input)} >${quoteWord(output)} &`,
     );
-    // Each call blocks until the shell has opened the other end.
-    this.#inputFd = openSync(input, 'w');
+    this.#inputFd = launcher.openForWriting(input);
+    // This blocks until the shell has opened the other end.
     this.#outputFd = openSync(output, 'r');
     for (const path of [input, output]) rmSync(path);
     this.pid = Number(this.readLine());
-    assert(this.pid > 1, 'the shell has not named its process');
+    // A shell that cannot fork ends, or complains in place of this number.
+    if (!(this.pid > 1)) throw new ShortageError(OUT_OF_PROCESS_IDS);
     launcher.run(`programs="$programs"'${this.pid} '`);
     this.writeLine('');
   }
@@ -63,6 +66,11 @@ export class PipedProcess {
     this.#bytesSinceWrite = 0;
     // If the process has ended, `readLine` finds out how.
     attempt(() => writeFileSync(this.#inputFd, `${line}\n`));
+  }
+
+  /** Whether a call has arrived that `readLine` has not returned yet. */
+  hasUnreadCall(): boolean {
+    return this.#lines.some((line) => line.startsWith('@{'));
   }
 
   readLine(): string | OutputEnd {
@@ -87,8 +95,8 @@ export class PipedProcess {
     if (this.#isClosed) return;
     this.#isClosed = true;
     attempt(() => process.kill(-this.pid, 'SIGKILL'));
-    // `jobs` makes the shell drop the jobs that have ended.
-    getLauncher().run(`forget ${this.pid}; jobs >/dev/null`);
+    // `jobs` makes the shell drop the jobs that have ended. If the shell is gone, the next start reports that.
+    attempt(() => getLauncher().run(`end_session ${this.pid}; forget ${this.pid}; jobs >/dev/null`));
     closeSync(this.#inputFd);
     closeSync(this.#outputFd);
   }

@@ -116,7 +116,7 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
       requestQueue: this.#requestQueue,
       effects: this.#world.effects,
       scheduleRun: () => this.#scheduleRun(node, host),
-      onFailure: (problem, now) => this.#handleFailure(host, problem, now),
+      onFailure: (problem, now, advice) => this.#handleFailure(host, problem, now, advice),
     });
     this.#nodes.set(number, node);
     return node;
@@ -149,7 +149,7 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
   }
 
   /** Aborts the run, unless the scenario's `onError` is `crash` or `{ restart: ticks }`. */
-  #handleFailure(host: Host<MaelstromNode>, problem: string, now: Tick): void {
+  #handleFailure(host: Host<MaelstromNode>, problem: string, now: Tick, advice?: string): void {
     const name = this.#names.getName(host.number);
     if (this.#onError === undefined) {
       const errorOutput = this.#runner.lastErrorOutput(name);
@@ -158,7 +158,10 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
         problem,
         ...find([{ text: errorOutput, tick: now, isRoutine: true }]),
       ]);
-      throw new CustomProtocolError(`${name}, tick ${now}: ${problem}${hint}`, causes);
+      throw new CustomProtocolError(
+        `${name}, tick ${now}: ${problem}${advice ? `\n${advice}` : ''}${hint}`,
+        causes,
+      );
     }
     this.#world.effects.note({ kind: 'process-remark', text: `fails: ${problem}` });
     this.#world.crash(host);

@@ -8,7 +8,7 @@ import { shorten } from '../../sim/trace/format/name.ts';
 export type MessageBody = { readonly [name: string]: Json };
 
 /** One line of a Maelstrom program's stdout. See doc/protocol.md in jepsen-io/maelstrom. */
-interface ProgramMessage {
+export interface ProgramMessage {
   readonly src: string;
   readonly dest: string;
   readonly body: MessageBody;
@@ -17,17 +17,25 @@ interface ProgramMessage {
 const EXPECTED_FORM = 'each line is one message: {"src": "n0", "dest": "c1", "body": {…}}';
 const MAX_SHOWN_LENGTH = 300;
 
+export interface ProgramProblem {
+  readonly problem: string;
+  /** Only an error message has this, and the trace does not. */
+  readonly advice?: string;
+}
+
 /**
  * Parses a line of a program's output. Numbers that `JSON.parse` would round are kept as strings.
  * @returns the message, or a problem to print after the node's name. Its text can enter the trace, so is
  * fixed.
  */
-export function parseMessage(line: string): ProgramMessage | { readonly problem: string } {
+export function parseMessage(line: string): ProgramMessage | ProgramProblem {
   const formatLine = () => `${shorten(line, MAX_SHOWN_LENGTH)}; ${EXPECTED_FORM}`;
   const value = tryParseJson(hasLongNumber(line) ? quoteLongNumbers(line) : line);
   if (value === undefined) {
     return {
       problem: `it wrote a line that is no JSON to its standard output: ${formatLine()}, and notes for people go to standard error`,
+      advice:
+        'If it is an own node, which speaks the line protocol, run a testcase with --protocol FILE instead.',
     };
   }
   const { src, dest, body } = (value ?? {}) as { readonly [name: string]: unknown };

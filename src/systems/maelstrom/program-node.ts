@@ -9,7 +9,12 @@ import type { Host } from '../../sim/world/host.ts';
 import type { HostEffects, HostInput, NodeView } from '../../sim/world/hosted-node.ts';
 import type { Callers } from './callers.ts';
 import type { HostNames } from './host-names.ts';
-import { type MaelstromNode, type MessageBody, parseMessage } from './maelstrom-protocol.ts';
+import {
+  type MaelstromNode,
+  type MessageBody,
+  type ProgramMessage,
+  parseMessage,
+} from './maelstrom-protocol.ts';
 import { createRequestBody, getRequestId, parseResult, STORE_CLIENT } from './store-client.ts';
 
 /** The dependencies of a `ProgramNode`. */
@@ -23,7 +28,7 @@ interface ProgramNodeOptions {
   /** Schedules `runScheduled` after all messages of this tick have arrived. */
   readonly scheduleRun: () => void;
   /** Called if the program exits or violates the protocol. */
-  readonly onFailure: (problem: string, now: Tick) => void;
+  readonly onFailure: (problem: string, now: Tick, advice?: string) => void;
 }
 
 const TIMERS = { wake: 0, loopbackMessages: 1, init: 2 } as const;
@@ -167,7 +172,9 @@ export class ProgramNode implements MaelstromNode {
     for (let stepCount = 0; stepCount < MAX_STEPS_PER_TICK; stepCount += 1) {
       const { lines, wakeAt, ended } = this.#program.run(this.#programTimeNs);
       for (const line of lines) {
-        const problem = this.#routeOutputLine(line, now);
+        const message = parseMessage(line);
+        if ('problem' in message) return this.#killAndReport(message.problem, now, message.advice);
+        const problem = this.#routeOutputLine(line, message, now);
         if (problem !== undefined) return this.#killAndReport(problem, now);
       }
       if (ended !== undefined) return this.#killAndReport(`it ended: ${ended}`, now);
@@ -182,17 +189,14 @@ export class ProgramNode implements MaelstromNode {
     this.#killAndReport(`it went on ${MAX_STEPS_PER_TICK} times within one millisecond`, now);
   }
 
-  #killAndReport(problem: string, now: Tick): void {
+  #killAndReport(problem: string, now: Tick, advice?: string): void {
     this.#hasEnded = true;
     this.#program.kill();
-    this.#options.onFailure(problem, now);
+    this.#options.onFailure(problem, now, advice);
   }
 
   /** Routes a line of output to a client or node. Returns an error description if the line is invalid. */
-  #routeOutputLine(line: string, now: Tick): string | undefined {
-    const message = parseMessage(line);
-    if ('problem' in message) return message.problem;
-    const { dest, body } = message;
+  #routeOutputLine(line: string, { dest, body }: ProgramMessage, now: Tick): string | undefined {
     const { names, effects, host } = this.#options;
     // Clients are named c0, c1, and so on.
     if (/^c\d+$/.test(dest)) return this.#routeReply(dest, body, now);

@@ -8,7 +8,7 @@ import { ShortageError } from '../sandbox/tracer-error.ts';
 
 export const OUT_OF_MEMORY = 'this machine has run out of memory; lower --workers, or raise ulimit -d and -v';
 
-const OUT_OF_PROCESS_IDS =
+export const OUT_OF_PROCESS_IDS =
   'this machine cannot start another process or thread; lower --workers, or raise ulimit -u';
 /** More than the threads of a worker, which has just given them back. */
 const SPARE_PROCESS_IDS = 32;

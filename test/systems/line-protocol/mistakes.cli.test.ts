@@ -1,3 +1,4 @@
+import { execSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
@@ -25,6 +26,7 @@ for (const [mistake, statement, message] of [
   ['a number that JSON would round', 'node.send(2, [2**60 + 1])', /beyond 2\^53 as a text/],
   ['an ID that is a text', 'node.joined("2")', /"member" must be a number, and this is a text/],
   ['a line that is no JSON', 'print("@{oops")', /it wrote @\{oops; write one JSON object/],
+  ['a second done', `node.set_timer("t", 1); print('@{"call":"done"}')`, /a second done/],
   ['an unknown call', `print('@{"call":"save"}')`, /allowed in "call": send, /],
 ] as const)
   needs('python3').test(`${mistake} in a Python node gets advice`, async (t) => {
@@ -57,6 +59,15 @@ for (const [mistake, name, text, message] of [
   ['a missing interpreter', 'node', '#!/no/such/interpreter\n', /install the interpreter/],
   ['the line ends of Windows', 'node', '#!/bin/sh\r\n', /dos2unix/],
   ['a source file', 'node.cpp', 'int main() {}', /compile it and pass the executable/],
+  ['the form of a class file', 'Node.class', '\0', /pass a \.jar, which .* jar cfe node\.jar Node /],
+  [
+    'no first line #!',
+    'node',
+    'exec java -cp . Node\n',
+    /begin it with .*#!\/bin\/sh, and run chmod \+x node/,
+  ],
+  ['an extension and no #!', 'node.rb', 'puts 1\n', /begin it with .*#!\/bin\/sh/],
+  ['an exit at hello', 'node', '#!/bin/sh\nexit 1\n', /hello.*\n.*Maelstrom, use .* maelstrom test/],
   ['another version', 'node', `#!/bin/sh\n${HELLO.replace('1', '2')}`, /the version 2; allowed/],
   ['silence that ignores SIGABRT', 'node', `#!/bin/sh\ntrap '' ABRT; cat >/dev/null`, /not flushed/],
 ] as const)
@@ -66,6 +77,24 @@ for (const [mistake, name, text, message] of [
     t.is(status, 3);
     t.regex(stderr, message);
   });
+
+needs('javac').test(
+  'a .jar that is made as advised runs, and a second done for hello does no harm',
+  async (t) => {
+    const folder = writeFolder(t, {
+      'a.yaml': '{ title: a, profile: classic, cluster: { nodes: 1 }, end: 5 }',
+      'Node.java': `class Node { public static void main(String[] args) throws Exception {
+      var input = new java.io.BufferedReader(new java.io.InputStreamReader(System.in));
+      var done = "@{\\"call\\":\\"done\\",\\"version\\":1}\\n";
+      for (String line; (line = input.readLine()) != null; ) System.out.print(line.contains("hello") ? done + done : "in Java\\n" + done);
+    } }`,
+    });
+    const { stderr } = await follow(['a.yaml', '--protocol', 'Node.java'], folder);
+    execSync(/javac .* \./.exec(stderr)?.[0] ?? 'false', { cwd: folder });
+    t.is((await follow(['a.yaml', '--protocol', 'node.jar'], folder)).stderr, '');
+    t.regex(readFileSync(join(folder, 'dbg.log'), 'utf8'), /\[0\] in Java\n/);
+  },
+);
 
 test('the deadline can be lifted, and the number of processes is limited', async (t) => {
   const folder = writeFolder(t, { node: `#!/bin/sh\nread -r _; sleep 0.6; ${HELLO}` });

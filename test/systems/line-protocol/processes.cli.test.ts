@@ -1,5 +1,6 @@
 import { spawn, spawnSync } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import { once } from 'node:events';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { APPLICATION_FILE } from '../../../src/base/os/home.ts';
@@ -8,6 +9,8 @@ import { Session } from '../../../src/runner/report/session/session.ts';
 import { simulate } from '../../../src/runner/run/simulate.ts';
 import { closeSimulation, openSimulation } from '../../../src/runner/run/simulation.ts';
 import { createRecorder } from '../../../src/runner/run/trace.ts';
+import { Launcher } from '../../../src/systems/native/launcher.ts';
+import { ShortageError } from '../../../src/systems/sandbox/tracer-error.ts';
 import { testcases } from '../../cli/application.ts';
 import { follow } from '../../cli/follow.ts';
 import { needs } from '../../needs.ts';
@@ -61,6 +64,79 @@ test('a node in an endless loop ends when Orrery is killed', async (t) => {
   t.true(isAnyRunning(readPids(folder)));
   child.kill('SIGKILL');
   t.true(await becomesTrue(() => !isAnyRunning(readPids(folder))));
+});
+
+const STUCK = formatNode(`${RECORD_PIDS}\n        while True: time.sleep(1)`);
+
+needs('python3', 'ps', 'timeout').test(
+  'a node behind timeout, which makes a process group, ends with its run or with Orrery',
+  async (t) => {
+    for (const seconds of ['2', '0']) {
+      const folder = writeFolder(t, {
+        'node.py': STUCK,
+        node: '#!/bin/sh\ntimeout 600 python3 "$PWD/node.py"\n',
+      });
+      const child = spawn(process.execPath, [APPLICATION_FILE, 'small.yaml', '--protocol', 'node'], {
+        cwd: folder,
+        env: { ...process.env, ORRERY_EVENT_SECONDS: seconds },
+        stdio: 'ignore',
+      });
+      t.true(await becomesTrue(() => readPids(folder).length === 2));
+      if (seconds === '0') child.kill('SIGKILL');
+      t.true(await becomesTrue(() => !isAnyRunning(readPids(folder))), seconds);
+    }
+  },
+);
+
+test('Ctrl-C stops the player while it waits for a node', async (t) => {
+  const folder = writeFolder(t, { 'node.py': STUCK });
+  const child = spawn(
+    process.execPath,
+    [APPLICATION_FILE, ...'play small.yaml --protocol node.py --port 0'.split(' ')],
+    {
+      cwd: folder,
+      env: { ...process.env, ORRERY_EVENT_SECONDS: '0' },
+    },
+  );
+  t.teardown(() => child.kill('SIGKILL'));
+  const { origin } = new URL(`${await once(child.stdout, 'data')}`.split('\n')[0]);
+  const run = { file: 'small.yaml', text: SMALL_SCENARIO, protocol: 'node.py', seed: 1, changes: [] };
+  const headers = { 'content-type': 'application/json', origin };
+  fetch(`${origin}/session`, { method: 'POST', headers, body: JSON.stringify(['open', [run]]) }).catch(
+    () => {},
+  );
+  t.true(await becomesTrue(() => readPids(folder).length === 2));
+  child.kill('SIGINT');
+  t.true(await becomesTrue(() => child.signalCode === 'SIGINT' && !isAnyRunning(readPids(folder))));
+});
+
+test('a launcher that has exited, as a shell does when it cannot fork, is reported and not awaited', (t) => {
+  const launcher = new Launcher();
+  t.teardown(() => launcher.close());
+  const pipe = launcher.takePipe();
+  launcher.run('trap - EXIT; exit');
+  t.throws(() => launcher.openForWriting(pipe), { instanceOf: ShortageError, message: /raise ulimit -u/ });
+});
+
+test('--resume notices an edit in a package, and says that it cannot see behind a script', async (t) => {
+  const folder = writeFolder(t, { 'node.py': formatNode('pass'), node: '#!/bin/sh\nexec python3 node.py\n' });
+  mkdirSync(join(folder, 'store'));
+  const sweep = async (flags: string) =>
+    (await follow(`sweep small.yaml --seeds 1 --workers 1 --protocol ${flags}`.split(' '), folder)).stderr;
+  await sweep('node.py');
+  t.notRegex(await sweep('node.py --resume'), /changed|cannot see/);
+  writeFileSync(join(folder, 'store/ring.py'), 'SIZE = 1');
+  t.regex(await sweep('node.py --resume'), /they have changed/);
+  t.regex(await sweep('node --resume --out other'), /--resume cannot see edits of the code that node starts/);
+});
+
+test('a saved run that does not repeat names the node as a possible cause', async (t) => {
+  const folder = writeFolder(t, { 'node.py': formatNode('print(time.time_ns())') });
+  await follow(['small.yaml', '--protocol', 'node.py'], folder);
+  t.regex(
+    (await follow(['explain', 'out/small/1'], folder)).stderr,
+    /or node\.py was edited or does not repeat/,
+  );
 });
 
 test('two runs in one thread do not disturb each other', (t) => {

@@ -27,7 +27,7 @@ test('a line that is no message ends the run, and says what a message is', (t) =
   const loud: ScriptedNode = (_, send) => ({ receive: (src) => send(src, { raw: 'hello' }) });
   t.throws(() => runScripted(loud, ECHO), {
     message:
-      /^n\d, tick \d+: it wrote a line that is no JSON to its standard output: hello; each line is one message/,
+      /^n\d, tick \d+: it wrote a line that is no JSON to its standard output: hello; each line is one message.*\nIf it is an own node.* --protocol /,
   });
 });
 
