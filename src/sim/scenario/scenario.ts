@@ -87,7 +87,7 @@ export interface NetworkOptions {
   readonly addresses?: 'real';
   /** For services: each write arrives as one read, where its size allows, instead of as the seed decides. */
   readonly reads?: 'whole';
-  /** For services: when a server wakes only once for the packets of a millisecond. If it is set, redirected final reads are also sampled. */
+  /** For services: when a server wakes only once for the packets of a millisecond. */
   readonly batches?: 'final-reads' | 'always';
   /** For services: whether the seed makes some messages and processes late. */
   readonly stalls?: boolean;

@@ -84,26 +84,17 @@ test('a host that refuses reads after its restart fails recovery in spite of sam
   t.regex((await run(t, 'refuses')).unmet, /^recovery broken: after the faults, db3 does not serve/);
 });
 
-/** db2 redirects all requests to db1, but `hook` may serve some itself. */
-const runRedirected = (t, hook: string, batches = 'final-reads') =>
-  runHooked(t, `${hook}; if (me !== 'db1') return send(307, '', { location: 'http://db1' + key })`, {
-    workload: 'once: 1, clients: 12',
-    rest: `${RESTART}\nnetwork: { batches: ${batches} }`,
-  });
-
-test('if one host serves all reads, most keys are read once, unless the scenario has no batches', async (t) => {
-  const { unmet, tested, scenario } = await runRedirected(t, '');
-  t.is(unmet, '');
-  t.true(tested.sampledKeys > 10);
-  t.is(scenario.baseline.norm.reading, 2);
-  t.is((await runRedirected(t, '', 'never')).tested.sampledKeys, undefined);
-});
-
-test('a follower that serves only a few keys itself gets reads of all keys', async (t) => {
-  // It has redirected the first reads, which are those of the keys that are read at every host.
-  const hook =
-    'if (isRestarted && !isWrite && performance.now() > 350 && (fs.reads = (fs.reads ?? 0) + 1) > 10) return send(404)';
-  const { unmet, tested } = await runRedirected(t, hook);
-  t.regex(unmet, /^convergence broken/);
-  t.is(tested.sampledKeys, undefined);
+test('a follower that denies one key and redirects all others is found', async (t) => {
+  for (const index of [9, 10]) {
+    const hook = `fs.keys ??= [];
+      if (isRestarted && !isWrite && performance.now() > 350 && !fs.keys.includes(key)) fs.keys.push(key);
+      if (me !== 'db1' && key === fs.keys[${index}]) return send(404);
+      if (me !== 'db1') return send(307, '', { location: 'http://db1' + key })`;
+    const { unmet, tested } = await runHooked(t, hook, {
+      workload: 'once: 1, clients: 12',
+      rest: `${RESTART}\nnetwork: { batches: final-reads }`,
+    });
+    t.regex(unmet, /^convergence broken/);
+    t.is(tested.sampledKeys, undefined);
+  }
 });
