@@ -15,7 +15,6 @@ import type { CustomProtocolError } from '../../systems/sandbox/custom-protocol-
 import { out } from '../output.ts';
 
 const MAX_FRAMES = 10;
-const OUTER_FRAMES = 4;
 const MAX_FRAME_LENGTH = 150;
 /** The frames of the standard libraries of C, C++, Go, Rust and Java, which would push out those of the program. */
 const LIBRARY_FRAME =
@@ -31,8 +30,13 @@ export function printStacks(
 ): void {
   const printed = new Set<string>();
   let reason = 'docs/reference/failures.md#stacks lists the reasons';
+  /** The services whose replies are sent by a library alone, such as an HTTP server. Their other replies need no run. */
+  const libraryReplies = new Set<string | undefined>();
   for (const [index, { stops = [] }] of lines.entries())
     for (const stop of stops.filter(({ role }) => role !== undefined)) {
+      const { service } = scenario.hosts[stop.host - 1]?.process ?? {};
+      const isReply = stop.role === 'acknowledgement' || stop.role === 'read';
+      if (isReply && libraryReplies.has(service)) continue;
       if (budget.isSpent)
         return out.lines(['', paint.faint('  out of time; to see more stacks, raise --time')]);
       const stacks = readStacks(scenario, stop);
@@ -43,6 +47,10 @@ export function printStacks(
         continue;
       }
       const shown = listOwnFrames(file, scenario, stacks, stop);
+      if (shown.length === 0 && stacks.some(({ length }) => length > 0)) {
+        reason = 'at these steps, the threads run only the code of libraries';
+        if (isReply) libraryReplies.add(service);
+      }
       if (shown.length === 0) continue;
       out.lines([
         '',
@@ -116,21 +124,16 @@ function listOwnFrames(
 ): readonly Stack[] {
   const plan = hosts[stop.host - 1]?.process;
   const folder = resolve(dirname(file), (plan?.command !== undefined && plan.cwd) || '.');
-  return chooseFrames(stacks, stop).map((frames) => frames.map((frame) => relocate(frame, folder)));
+  return chooseFrames(stacks).map((frames) => frames.map((frame) => relocate(frame, folder)));
 }
 
-/** Threads without a frame of the program are left out, if others have one. */
-function chooseFrames(stacks: readonly Stack[], { call }: Stop): readonly Stack[] {
-  const own = stacks.flatMap((frames) => {
+/** Threads without a frame of the program are left out. */
+function chooseFrames(stacks: readonly Stack[]): readonly Stack[] {
+  return stacks.flatMap((frames) => {
     const first = frames.findIndex(isOwn);
     // The call into the library says what the thread does.
     return first < 0 ? [] : [frames.filter((frame, index) => index === first - 1 || isOwn(frame))];
   });
-  // A runtime that exits on a stack of its own, as Go does after a panic, has printed that of the program.
-  if (own.length > 0 || call?.kind === 'exit') return own;
-  return stacks
-    .filter(({ length }) => length > 0)
-    .map((frames) => ['only code of libraries, from:', ...frames.slice(-OUTER_FRAMES)]);
 }
 
 /** Threads with the same stack share an entry. Without those of other hosts, the few that differ stand out. */

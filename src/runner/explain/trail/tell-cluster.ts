@@ -20,7 +20,7 @@ import { isTear } from './crash-point.ts';
 import { tellDelays } from './delays.ts';
 import { findDisagreement } from './disagreement.ts';
 import { findReplyStop } from './follow-messages.ts';
-import { joinPeriods, listPeriods, type Period } from './periods.ts';
+import { isStop, joinPeriods, listPeriods, type Period } from './periods.ts';
 import type { Place, WatchedRun } from './sighting.ts';
 import { isRemoval } from './sighting.ts';
 import { tellConclusion, withRolesOf } from './tell-disagreement.ts';
@@ -114,7 +114,7 @@ function tellValue(run: WatchedRun, checker: string, witness: TraceWitness): Dra
   const from = locate(must(witness.events.find(({ kind }) => kind !== 'noted') ?? run.events[0], 'an event'));
   const to = locate(must(witness.events.at(-1) ?? run.events.at(-1), 'an event'));
   const ack = trail?.write.reply && locateAcknowledgement(run, trail.write.reply);
-  const faults = tellFaults(run, followed, from, (ack ?? from).tick, to);
+  const faults = tellFaults(run, followed, from, (ack ?? from).tick, to, checker);
   const steps = [
     ...tellWitness(run, witness, followed, locate),
     ...(trail === undefined ? [] : tellSightings(trail, run, ack, followed)),
@@ -220,6 +220,7 @@ function tellFaults(
   from: Place,
   writeTick: number,
   to: Place,
+  checker: string,
 ): readonly RankedStep[] {
   const last = trail?.sightings.at(-1);
   const goneTick = last && isRemoval(last) ? last.tick : Infinity;
@@ -233,7 +234,7 @@ function tellFaults(
   // A torn record can hide all that is appended after it.
   const tear = faults.findLast((one) => one.from.tick <= writeTick && isTear(run.scenario, one.halt));
   const suspects = faults.length <= FEW_FAULTS ? faults : [wrongClock, tear];
-  return periods
+  const steps = periods
     .filter((period) => period.from.tick <= to.tick)
     .filter((period) => suspects.includes(period) || (period.to?.tick ?? Infinity) > from.tick)
     .flatMap((period): readonly RankedStep[] => {
@@ -264,4 +265,36 @@ function tellFaults(
         { ...step, stops: stops.map((stop) => (stop.host === leadHost ? { ...stop, isLead: true } : stop)) },
       ];
     });
+  const earlier = faults.filter((period) => period.from.tick <= to.tick);
+  return checker === 'acknowledged-writes' ? nameAllVictims(run, steps, earlier) : steps;
+}
+
+/** Any host that a fault has hit may hold the damage that loses a write, so the main steps have a fault of each. */
+function nameAllVictims(
+  run: WatchedRun,
+  steps: readonly RankedStep[],
+  faults: readonly Period[],
+): readonly RankedStep[] {
+  const tells = (step: RankedStep, { from }: Period): boolean =>
+    step.isFault === true && step.eventIndex === from.eventIndex;
+  const main = faults.filter((period) => steps.some((step) => step.rank === 0 && tells(step, period)));
+  const added: Period[] = [];
+  for (const host of new Set(faults.flatMap(({ hosts }) => hosts))) {
+    const own = faults.filter(({ hosts }) => hosts.includes(host));
+    if (own.some((period) => main.includes(period) || added.includes(period))) continue;
+    added.push(
+      must(
+        own.findLast(({ condition }) => condition === 'crashed') ?? own.findLast(isStop) ?? own.at(-1),
+        'a fault',
+      ),
+    );
+  }
+  return [
+    ...steps.filter((step) => !added.some((period) => tells(step, period))),
+    // A stack would take another run, so a fault keeps only the stops that it had.
+    ...added.map((period) => ({
+      ...(steps.find((step) => tells(step, period)) ?? tellFault(run, period, 1)),
+      rank: 0,
+    })),
+  ];
 }

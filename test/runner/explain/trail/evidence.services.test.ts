@@ -187,3 +187,10 @@ if (isStuck) setTimeout(setInterval, 2500, () => console.log('waiting for term',
   const { evidence } = await runFailure(t, 'recovery', formatStoreScenario({ env: 'SYNC: on', rest }), store);
   t.regex(evidence.output.join('\n'), /error in part .*waiting for term \d+ \(\d+ of this kind\)/s);
 });
+
+test('the main steps of a lost write name each host that a fault has hit', async (t) => {
+  const early = [20, 40, 60, 80, 100, 120].map((at) => `{ at: ${at}, pause: db3, until: ${at + 5} }`);
+  const start = 'if (isRestarted) fs.ftruncateSync(log)';
+  const { faults } = await run(t, formatCluster({ start }), `${early}, { at: 500, kill: db1, until: 600 }`);
+  t.regex(faults.join(), /db3 .*paused.*process of db1 ends/);
+});
