@@ -38,7 +38,7 @@ import { createWorkers } from './task-workers.ts';
 
 export interface GradeSearch
   extends SearchSettings,
-    Pick<GradingOptions, 'rowNames' | 'onBegin' | 'onPromisedDone'> {
+    Pick<GradingOptions, 'rowNames' | 'onBegin' | 'onPromisedDone' | 'onMixedSearch'> {
   readonly outFolder: string;
   /** By default, the seed of each scenario. */
   readonly firstSeed: number | undefined;
@@ -175,6 +175,7 @@ async function gradeStore(
       onRun,
       rowNames,
       onPromisedDone,
+      onMixedSearch: search.onMixedSearch,
     };
     try {
       store.grading = new StoreGrading(scenario, options);

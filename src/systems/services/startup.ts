@@ -240,9 +240,12 @@ export class Startup implements HostStarter {
       ]),
     );
     const refusals = started.flatMap(({ host }) => host.node?.refusals ?? []);
-    return new CustomProtocolError([summary, ...causes].join('\n'), { ...errors, refusals });
+    return new NotReadyError([summary, ...causes].join('\n'), { ...errors, refusals });
   }
 }
+
+/** The run has ended while a service was still not ready. */
+export class NotReadyError extends CustomProtocolError {}
 
 /** By default a set-up client waits for all services that do not wait for it. */
 function getAfter(plan: ProcessPlan, plans: ReadonlyMap<string, ProcessPlan>): readonly string[] {

@@ -37,7 +37,8 @@ test('grade saves the cut run beside the whole one, and a check of a fix answers
     /failed: .*– the run passes if this survives .* log.*\n +1\. .*last calls .*has to survive/s,
   );
   t.is(stdout.match(/the stack of /g).length, 1);
-  t.notRegex(stdout, /shorter run/);
+  t.notRegex(stdout, /shorter run|shrunk/);
+  t.regex(stdout, /shrink +.* explain .*crash-all-1.yaml --seed 1 --time 2m/);
 
   const again = run(`${GRADE} --workers 1`);
   t.regex(
@@ -57,7 +58,10 @@ fs.appendFileSync('starts', '+', { flush: true });
 if (fs.statSync('starts').size > 2) throw new Error('too many starts');`);
   const fixed = run(`${GRADE} --workers 1`);
   t.is(fixed.status, 1);
-  t.regex(fixed.stderr, /the saved run passes now: a write is acknowledged.*rows planned/s);
+  t.regex(
+    fixed.stderr,
+    /the saved run passes now, but the rows still have to confirm the fix: a write is acknowledged.*rows planned/s,
+  );
   t.regex(fixed.stdout, /new: .*Earlier causes:\s+the saved run passes now/s);
 });
 

@@ -16,9 +16,12 @@ const CHECKERS = [
 ];
 const CELLS = list(
   'runner/search/grade',
-  'cells cause-rules count-refusals earlier-cause survived verdicts run-order advice report',
+  'cells cause-rules count-refusals earlier-cause survived verdicts run-order advice report rare-runs evidence.slow',
 );
-const RUNS = list('runner/search/grade', 'graded-run.services standbys.services diagnose.services');
+const RUNS = list(
+  'runner/search/grade',
+  'graded-run.services standbys.services diagnose.services saved-findings.services',
+);
 const FAULTS = [...list('sim/nemesis', 'scripts mixed-rounds'), ...list('runner/search/grade', 'row-faults')];
 const PINNED = list('sim/nemesis', 'pinned-acts');
 

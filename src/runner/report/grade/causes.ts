@@ -1,18 +1,18 @@
 /** Gives each cause of a store's failures once, in every form of the report. */
 
-import { must } from '../../../base/lib/assert.ts';
 import { formatCount } from '../../../base/lib/words.ts';
-import { groupBy } from '../../../check/collections.ts';
 import { shorten } from '../../../sim/trace/format/name.ts';
 import { getLabel } from '../../run/labels.ts';
 import { nameFailure } from './grid.ts';
+import { type CauseKind, failsStore, groupByCause } from './group-causes.ts';
 import type { EarlierSummary, StoreTable, TableFailure } from './report.ts';
 
 const MAX_QUOTE_LENGTH = 300;
 const MAX_NAMED_ROWS = 2;
 const MEMORY_ADVICE = 'if that is intended, list the faults in swarm without kill and crash';
-const HEADINGS = {
+const HEADINGS: Readonly<Record<CauseKind, string>> = {
   bug: 'Bugs',
+  obstacle: 'Obstacles to the test',
   tolerated: 'Failures that are accepted or break no promise',
   limit: 'Limits of the design',
 };
@@ -32,6 +32,7 @@ interface Columns {
 const asColumns = (text: string): Columns => ({ text });
 
 export interface Cause {
+  readonly kind: CauseKind;
   readonly heading: string;
   readonly title: string;
   readonly lines: readonly string[];
@@ -44,27 +45,15 @@ export interface Cause {
   readonly failures: readonly TableFailure[];
 }
 
-export function failsStore({ promised, accepted }: TableFailure): boolean {
-  return promised && !accepted;
-}
-
-/** Bugs come first. Rows go from mild to severe, so the first of them takes the least bad luck. */
 export function listCauses(table: StoreTable): readonly Cause[] {
-  const ids = table.failures.flatMap(({ diagnosis }) => diagnosis?.id ?? []);
-  const identify = ({ diagnosis, key }: TableFailure): string =>
-    ids.find((id) => id === diagnosis?.belongsTo) ?? diagnosis?.id ?? key;
-  const causes = [...groupBy(table.failures, identify).values()].map((failures): Cause => {
-    const own = failures.filter((one) => one.diagnosis?.id === identify(one));
-    const ranked = [...own, ...failures];
-    const first = must(ranked.find(failsStore) ?? ranked[0], 'a failure');
-    const { number, diagnosis, expected, accepted, seenBefore } = first;
-    const kind = failsStore(first) ? 'bug' : 'tolerated';
+  return groupByCause(table.failures, table.neverServed).map(({ kind, first, own, failures }): Cause => {
+    const { causeNumber, diagnosis, accepted, seenBefore } = first;
     const history = failures.some((one) => one.seenBefore) ? `${describeReturn(failures)}: ` : 'new: ';
-    const places = failures.map(
-      (one) => `${one.situation} (${one.number}${one.retried ? ', only with saved faults' : ''})`,
-    );
-    const others = failures.slice(MAX_NAMED_ROWS).map((one) => one.number);
-    const more = others.length > 0 ? `; also (${others.join(', ')})` : '';
+    const places = [
+      ...new Set(failures.map((one) => `${one.situation}${one.retried ? ' (only with saved faults)' : ''}`)),
+    ];
+    const otherCount = places.length - MAX_NAMED_ROWS;
+    const more = otherCount > 0 ? `; ${formatCount(otherCount, 'more row')}` : '';
     const { decisive, details } = describeFailure(first, table);
     const advice = diagnosis?.id === 'memory' && failsStore(first) ? [MEMORY_ADVICE] : [];
     const { evidence, faults = [], cures = [] } = diagnosis ?? {};
@@ -73,10 +62,11 @@ export function listCauses(table: StoreTable): readonly Cause[] {
     const general = diagnosis?.isUnacknowledged
       ? own.find((one) => !one.diagnosis?.isUnacknowledged)
       : undefined;
-    const isBug = kind === 'bug' && advice.length === 0;
+    const isBug = failsStore(first) && advice.length === 0;
     return {
-      heading: HEADINGS[expected || diagnosis?.id === 'memory' ? 'limit' : kind],
-      title: `(${number}) ${seenBefore === undefined ? '' : history}${summarizeCause(general ?? first)}${accepted ? ', accepted' : ''}`,
+      kind,
+      heading: HEADINGS[kind],
+      title: `(${causeNumber}) ${seenBefore === undefined ? '' : history}${summarizeCause(general ?? first)}${accepted ? ', accepted' : ''}`,
       lines: [
         `seen in: ${places.join('; ')}`,
         ...new Set([...details, decisive, ...faults]),
@@ -96,7 +86,6 @@ export function listCauses(table: StoreTable): readonly Cause[] {
       failures,
     };
   });
-  return Object.values(HEADINGS).flatMap((heading) => causes.filter((cause) => cause.heading === heading));
 }
 
 /** Says how an earlier cause has shown again. */
@@ -148,9 +137,14 @@ export function describeUnseen({ unseen }: StoreTable): readonly string[] {
   return unseen.map(describeEarlier);
 }
 
-export function describeEarlier({ summary, runs, savedRun }: EarlierSummary): string {
+export function describeEarlier({ summary, runs, savedRun, retestPasses }: EarlierSummary): string {
   const reason = savedRun && 'reason' in savedRun ? ` (${getLabel(savedRun.reason)})` : '';
+  const doubt =
+    savedRun?.verdict === 'passed' && runs === 0 ? ', but the rows still have to confirm the fix' : '';
+  const retest = retestPasses ? " with its saved baseline, but passes with today's" : '';
   const search = runs > 0 && `not seen in ${formatCount(runs, 'run')}`;
-  const results = [savedRun && SAVED_RUN_TEXTS[savedRun.verdict] + reason, search].filter(Boolean);
+  const results = [savedRun && SAVED_RUN_TEXTS[savedRun.verdict] + reason + doubt + retest, search].filter(
+    Boolean,
+  );
   return `${results.join('; ') || 'could not be checked'}: ${getLabel(summary)}`;
 }

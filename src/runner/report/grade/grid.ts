@@ -1,13 +1,14 @@
 /** The tables of `grade` as words, for the terminal, the page and Markdown alike. */
 
+import { groupBy } from '../../../check/collections.ts';
 import type { Column } from '../../search/grade/checks.ts';
 import type { StoreTable, TableFailure, TableRow } from './report.ts';
 
 export interface GridCell {
   readonly text: string;
   readonly tone?: 'good' | 'bad' | 'warning' | 'faint' | undefined;
-  /** The numbers of its failures, which follow the text. */
-  readonly failures?: readonly number[];
+  /** One failure for each of its causes, whose numbers follow the text. */
+  readonly failures?: readonly TableFailure[];
   /** How many runs a pass rests on. */
   readonly runs?: number;
 }
@@ -55,7 +56,7 @@ export function createGrid({ rows, failures, promisedModel, neverServed }: Store
       return {
         text: nameFailedCell(checker, column === 'reads' ? model : undefined),
         tone: 'bad',
-        failures: numbers,
+        failures: listOnePerCause(failures.filter(({ number }) => numbers.includes(number))),
       };
     };
     return [
@@ -74,6 +75,12 @@ export function createGrid({ rows, failures, promisedModel, neverServed }: Store
     ];
   };
   return rows.length === 0 || neverServed ? [] : [header.map((text) => ({ text })), ...rows.map(createRow)];
+}
+
+function listOnePerCause(failures: readonly TableFailure[]): readonly TableFailure[] {
+  return [...groupBy(failures, ({ causeNumber }) => causeNumber).values()]
+    .flatMap((alike) => alike.slice(0, 1))
+    .sort((a, b) => a.causeNumber - b.causeNumber);
 }
 
 /** Every model of registers below `regular` allows a read to miss an acknowledged write. */
@@ -116,7 +123,7 @@ export function summarizeRow({ failures, error }: StoreTable, row: TableRow | un
     return {
       text: [...new Set(own.map(nameFailure))].join(', '),
       tone: 'bad',
-      failures: own.map(({ number }) => number),
+      failures: listOnePerCause(own),
     };
   if (cells.every(({ verdict }) => verdict === 'unchecked')) return NOTHING;
   return cells.some(({ verdict }) => verdict === 'undecided')
@@ -137,5 +144,5 @@ export function nameFailure({ checker }: Pick<TableFailure, 'checker'>): string 
 }
 
 export function formatGridCell({ text, failures }: GridCell): string {
-  return failures ? `${text} (${failures.join(', ')})` : text;
+  return failures ? `${text} (${failures.map(({ causeNumber }) => causeNumber).join(', ')})` : text;
 }

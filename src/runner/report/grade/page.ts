@@ -156,8 +156,8 @@ function chooseClass({ tone, runs = SOME_RUNS }: GridCell): string {
 }
 
 function formatCellContent({ text, failures = [] }: GridCell): string {
-  const links = failures.map((number, index) =>
-    formatLink(number, `${index === 0 ? `${text} ` : ''}(${number})`),
+  const links = failures.map(({ number, causeNumber }, index) =>
+    formatLink(number, `${index === 0 ? `${text} ` : ''}(${causeNumber})`),
   );
   return links.join(' ') || escapeText(text);
 }

@@ -4,8 +4,9 @@ import { maskVaryingWords } from '../../../base/lib/varying-words.ts';
 import { formatCount, joinWithAnd } from '../../../base/lib/words.ts';
 import { groupBy } from '../../../check/collections.ts';
 
-import { failsStore, listCauses, summarizeCause } from './causes.ts';
+import { listCauses, summarizeCause } from './causes.ts';
 import { nameFailure } from './grid.ts';
+import { failsStore } from './group-causes.ts';
 import type { StoreTable, TableRow } from './report.ts';
 
 const MAX_NAMED_ROWS = 4;
@@ -28,7 +29,7 @@ function describeOutcome(table: StoreTable, isBrief: boolean): string {
   const isByDesign = first?.diagnosis?.id === 'memory';
   if (table.neverServed) return 'writes or reads do not work even without faults, so no fault was tried';
   if (first !== undefined)
-    return `the store breaks a promise of its scenario${isByDesign ? ' by its design:' : '; begin with'} (${first.number})${isBrief && !isByDesign ? '' : ` ${summarizeCause(first)}`}${table.error ? `; the table is incomplete: ${table.error}` : ''}`;
+    return `the store breaks a promise of its scenario${isByDesign ? ' by its design:' : '; begin with'} (${first.causeNumber})${isBrief && !isByDesign ? '' : ` ${summarizeCause(first)}`}${table.error ? `; the table is incomplete: ${table.error}` : ''}`;
   const expected = [...new Set(table.failures.filter((failure) => failure.expected).map(nameFailure))];
   if (table.verdict === 'passed')
     return `no promise of the scenario was broken${table.failures.some(({ promised }) => promised) ? ', apart from accepted failures' : ''}${expected.length > 0 ? `; the store failed as the scenario expects: ${joinWithAnd(expected)}` : ''}${describeUrgent(table)}${describeUptime(table)}`;

@@ -48,7 +48,7 @@ export function formatGradeReport(
   const [first, second] = stores;
   const pageLine = `  page  ${page}`;
   if (first !== undefined && second === undefined)
-    return formatStore(first, [...formatCheck(first), pageLine], paint);
+    return formatStore(first, [pageLine, ...formatCheck(first)], paint);
   const groups = groupBy(stores, (store) => Math.floor(stores.indexOf(store) / STORES_PER_TABLE));
   return [
     ...stores.flatMap((store) => ['', paint.strong(sanitize(store.name)), ...formatStore(store, [], paint)]),
@@ -78,12 +78,14 @@ function formatStore(whole: StoreTable, files: readonly string[], paint: Paint):
     ...(grid.length === 0 ? [] : [LEGEND]),
     ...untested.slice(0, MAX_UNTESTED),
     ...(untested.length > MAX_UNTESTED ? [`? the page has ${untested.length - MAX_UNTESTED} more`] : []),
-    ...table.remarks,
-    ...note,
   ];
+  const formatNotes = (texts: readonly string[]): readonly string[] =>
+    texts.flatMap((text) => wrap(text)).map((line) => paint.faint(line));
+  const remarks = formatNotes([...table.remarks, ...note]);
   const blocks = [
-    [...formatGrid(grid, paint), ...notes.flatMap((text) => wrap(text)).map((line) => paint.faint(line))],
+    [...formatGrid(grid, paint), ...formatNotes(notes), ...(verdict === 'failed' ? [] : remarks)],
     causes,
+    verdict === 'failed' ? remarks : [],
     unseen.length === 0 ? [] : [`${UNSEEN_HEADING}:`, ...unseen].flatMap((line) => wrap(line)),
     formatCaveats(table.caveats, MAX_CAVEATS_PER_KIND).slice(1),
     [
@@ -91,7 +93,8 @@ function formatStore(whole: StoreTable, files: readonly string[], paint: Paint):
       ...describeUnpromised(table).flatMap((text) => wrap(text)),
       ...files,
     ],
-    table.adviceNotes.length === 0
+    // After a broken promise, the CI settings would drop it.
+    verdict === 'failed' || table.adviceNotes.length === 0
       ? []
       : [...wrap(table.adviceNotes.join(' ')), ...advice.map((line) => `    ${line}`)],
     formatCodeCoverage(table.codeCoverage),

@@ -6,6 +6,7 @@ import type { TraceWitness } from '../../../check/trace/witness.ts';
 import { listTargetHosts } from '../../../sim/scenario/scenario.ts';
 import { type FaultPeriod, listFaultPeriods } from '../../../sim/trace/fault-periods.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
+import { NotReadyError } from '../../../systems/services/startup.ts';
 import { ClusterWatch } from '../../baseline/cluster-watch.ts';
 import { identifyRow } from '../../explain/identity/failures.ts';
 import type { Observation } from '../../explain/observe-run.ts';
@@ -35,6 +36,8 @@ const [MAX_RERUN_EVENTS, MIN_RERUNS, MAX_RERUNS] = [60_000, 3, 8];
 export function diagnose({ checker, key, run }: RecordedFailure, seeksCures = false): Diagnosis {
   const { scenario, events } = run;
   const row = findRow(run, checker);
+  if (run.outcome instanceof NotReadyError)
+    return { id: shortenKey(key), summary: 'a service does not become ready', isUnready: true };
   if (row?.witness === undefined) return { id: shortenKey(key), summary: 'an error ends the run' };
   const { witness } = row;
   const faults = listFaultPeriods(events, (node) => hostNumber(node, scenario.hosts.length));

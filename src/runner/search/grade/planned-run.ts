@@ -4,7 +4,9 @@ import type { NearFinding } from '../explore/near.ts';
 /** All causes of one saved scenario share its runs. */
 export interface SavedFaults {
   readonly near: NearFinding;
+  /** How many of its runs have been handed to a worker, and how many of those had another seed. */
   begunCount: number;
+  reseededCount: number;
 }
 
 /** The runs that a row plans itself. `attempt` counts them from 0, and chooses their seeds. */
@@ -16,13 +18,19 @@ export type OwnRun =
   /** Crashes around an action or a timer, with little load. */
   | { readonly kind: 'rare'; readonly attempt: number; readonly choice: RoundChoice };
 
-/** The faults of an earlier finding. Such a run can fail a cell, but not pass it. */
+/** The faults of an earlier finding, with today's baseline. Such a run can fail a cell, but not pass it. */
 export interface Retest {
   readonly kind: 'saved';
   readonly saved: SavedFaults;
-  readonly form: 'cut' | 'whole';
-  readonly index: number;
+  /** The cut run and the whole run have the seed of the finding. Further runs have the whole run's faults. */
+  readonly form: 'cut' | 'whole' | 'reseeded';
 }
 
-/** All kinds of run. An aimed run has faults at rare moments, which `aim-faults.ts` plans. */
-export type PlannedRun = OwnRun | Retest | { readonly kind: 'aimed' };
+/** All kinds of run. */
+export type PlannedRun =
+  | OwnRun
+  | Retest
+  /** The first run without faults once more, which shows whether runs repeat. */
+  | { readonly kind: 'second' }
+  /** Faults at rare moments, which `aim-faults.ts` plans. */
+  | { readonly kind: 'aimed' };

@@ -3,7 +3,8 @@
  *
  * 1. `unchecked`, if the row does not apply to the store.
  * 2. `failed`, if the column has a failure in this row, in the row without faults, or in a mixture of only this fault.
- * 3. `undecided`, if a checker was undecided or the runs have tested too little: see `findReason`.
+ * 3. `undecided`, if a checker was undecided in some run, if each run has a gap (see `gaps.ts`), or if the runs together
+ *    have hit too few hosts or read back too few writes. A row without a star that has ended at a loss gets `unchecked` instead.
  * 4. `unchecked`, if the runs could not have shown such a failure: see `isBlind`.
  * 5. `passed`.
  *
@@ -14,12 +15,14 @@
  * 3. `passed`.
  */
 
+import { assert } from '../../../base/lib/assert.ts';
 import { formatCount } from '../../../base/lib/words.ts';
 import { BUSY } from '../../../sim/nemesis/catalogue.ts';
 import { RECOVERY_CHECKERS } from '../../../sim/scenario/expectation.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { Coverage } from '../../run/recovery/coverage.ts';
 import { type Column, findColumn, findPromise, getReadChecker } from './checks.ts';
+import { listGaps } from './gaps.ts';
 import type { RunGrade } from './graded-run.ts';
 import type { RowFailure } from './run-failure.ts';
 import type { Situation } from './situations.ts';
@@ -51,13 +54,12 @@ interface RowFacts {
   readonly hasKeptLeader: boolean;
   readonly lacksActionBeforeCrash: boolean;
   readonly isSettled: boolean;
+  readonly hasBrokenPromise: boolean;
   listKnown(): readonly RowFailure[];
 }
 
 /** A row that has read back fewer acknowledged writes has tested too little. */
 const MIN_WRITES = 20;
-/** If one of these is undecided, no other verdict of the run means anything. */
-export const PRECONDITIONS: readonly string[] = ['workload', 'fully-simulated', 'exercised', 'tracer'];
 
 export function judgeCell(row: RowFacts, column: Column): RowCell {
   const { scenario, situation, runs, repeats, hasUndecidedRun } = row;
@@ -68,7 +70,7 @@ export function judgeCell(row: RowFacts, column: Column): RowCell {
   const mustDecide = isPromised && (!situation.isExtra || hasUndecidedRun);
   const hasRun = runs.length + repeats.length > 0;
   const failures = hasRun ? row.listKnown().filter((failure) => failure.column === column) : [];
-  const reason = findReason(row, column, failures);
+  const reason = findReason(row, column);
   if (failures.length > 0) {
     const isOpen = mustDecide && failures.every(({ breaksPromise }) => !breaksPromise);
     return { verdict: 'failed', isPromised, failures, reason: isOpen ? reason : undefined };
@@ -87,6 +89,10 @@ export function judgeStore(rows: readonly RowFacts[], isOpen: boolean): StoreVer
   const hasBug = ({ situation, failures }: RowFacts): boolean =>
     situation.isPromised && failures.some(({ breaksPromise, isAccepted }) => breaksPromise && !isAccepted);
   if (rows.some(hasBug)) return 'failed';
+  assert(
+    !rows.some((row) => row.hasBrokenPromise),
+    'a run has broken a promise, but no row lists the failure',
+  );
   const hasOpenCell = ({ cells }: RowFacts): boolean =>
     cells.some(({ isPromised, reason }) => isPromised && reason !== undefined);
   return isOpen || rows.some(hasOpenCell) ? 'undecided' : 'passed';
@@ -99,60 +105,25 @@ export function isPromisedColumn(scenario: Scenario, column: Column): boolean {
 }
 
 /** Says why the runs do not decide this column. */
-function findReason(row: RowFacts, column: Column, failures: readonly RowFailure[]): string | undefined {
+function findReason(row: RowFacts, column: Column): string | undefined {
   const { scenario, situation, runs, repeats } = row;
   if (situation.isExtra && repeats.length > 0) return undefined;
   if (runs.length === 0 && row.hasPassedShortRun) return 'it has had only a short run without crash points';
   if (runs.length === 0) return `it has had no run${repeats.length > 0 ? ' of its own' : ''}`;
 
-  const isOwn = (checker: string): boolean => findColumn(scenario, checker) === column;
-  const [, undecided] =
-    runs
-      .flatMap(({ reasons }) => Object.entries(reasons))
-      .find(([checker]) => isOwn(checker) || PRECONDITIONS.includes(checker)) ?? [];
-  const decided = [...runs.flatMap(({ passed }) => passed), ...failures.map(({ checker }) => checker)];
-  const idle = runs[0]?.idle.find(
-    (checker) =>
-      isOwn(checker) && !decided.includes(checker) && runs.every((run) => run.idle.includes(checker)),
-  );
-  return undecided ?? findGap(row) ?? (idle && `the checker ${idle} had nothing to check`);
-}
+  const gaps = runs.map((run) => listGaps(run, row, (checker) => findColumn(scenario, checker) === column));
+  const undecided = gaps.flat().find(({ kind }) => kind === 'undecided');
+  if (undecided) return undecided.reason;
+  if (gaps.every(({ length }) => length > 0)) return gaps[0]?.[0]?.reason;
 
-/** Says what the runs of a row should have tested, and did not. */
-function findGap(row: RowFacts): string | undefined {
-  const { scenario, situation, runs, tested } = row;
-  if (tested === undefined) return 'an error has ended each run';
-  const { faults, writesReadBack, actions = {} } = tested;
-  // Each action has a row of its own, in which no fault keeps it from succeeding.
-  const actionGap = situation.plan && findActionGap(tested);
-  if (actionGap) return actionGap;
   if (row.lacksActionBeforeCrash) return 'the action has not succeeded in any run with a crash';
-  if (row.calm && Object.keys({ ...faults, ...actions }).length === 0) return 'no fault took effect';
-  if (wasNeverBusy(row) && scenario.roundLimits?.busy?.hasBursts) return 'no burst took effect';
-  const diskGap = findDiskGap(situation, runs);
-  if (diskGap !== undefined) return diskGap;
   const { minRuns = 1, hostCount = 0 } = situation;
   const hitCount = new Set(runs.flatMap(({ hitHosts = [] }) => hitHosts)).size;
   if (hitCount < hostCount) return `only ${hitCount} of ${hostCount} hosts were hit`;
   if (runs.length < minRuns) return `only ${runs.length} of ${minRuns} hosts were hit`;
+  const { writesReadBack = 0 } = row.tested ?? {};
   return writesReadBack < MIN_WRITES
     ? `only ${formatCount(writesReadBack, 'acknowledged write')} could be read back`
-    : undefined;
-}
-
-function findActionGap(tested: Coverage | undefined): string | undefined {
-  const [name, { reason = 'it was not begun' } = {}] =
-    Object.entries(tested?.actions ?? {}).find(([, { succeeded }]) => succeeded === 0) ?? [];
-  return name && `the action ${name} has not succeeded: ${reason}`;
-}
-
-/** A fault of the disk tests nothing unless the store has met its error. */
-export function findDiskGap({ plan, choice }: Situation, runs: readonly RunGrade[]): string | undefined {
-  if (!plan || runs.some(({ refusedWrites }) => refusedWrites !== 0)) return undefined;
-  if (choice?.kinds.includes('full'))
-    return 'no full disk has refused a write of data; a larger workload.valueSize uses up reserved space';
-  return choice?.kinds.includes('eio')
-    ? 'no sync has failed; make the store sync its writes, or remove eio from swarm.faults'
     : undefined;
 }
 
@@ -161,7 +132,8 @@ function isBlind(row: RowFacts, column: Column): boolean {
   const hasPassed = row.runs.some(({ passed }) =>
     passed.some((checker) => findColumn(row.scenario, checker) === column),
   );
-  if (!hasPassed || wasNeverBusy(row) || row.hasKeptLeader) return true;
+  const wasNeverBusy = row.situation.name === BUSY && row.tested?.busy === undefined;
+  if (!hasPassed || wasNeverBusy || row.hasKeptLeader) return true;
   if (column === 'agreement') return !comparesCopies(row);
   // A read cannot be judged against a write that is lost.
   return column === 'reads' && row.listKnown().some((failure) => failure.column === 'writes');
@@ -172,8 +144,4 @@ function comparesCopies({ scenario: { hosts, baseline }, calm, runs }: RowFacts)
   if (hosts.some(({ process }) => process?.state !== undefined)) return true;
   if (baseline?.norm?.reading === 1 || baseline?.forwardsReads) return false;
   return (calm?.runs ?? runs).some((run) => !run.hasOneOpinion);
-}
-
-function wasNeverBusy({ situation, tested }: RowFacts): boolean {
-  return situation.name === BUSY && tested?.busy === undefined;
 }

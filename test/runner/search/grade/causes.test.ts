@@ -86,6 +86,7 @@ test.serial(
     const other = {
       ...first,
       situation: 'a host is paused',
+      row: 'pause',
       key: 'x',
       diagnosis: { id: 'x', summary: 'other' },
     };
@@ -96,12 +97,13 @@ test.serial(
       /the saved faults fail again, in .* fails in another way .*: other.* status 1/,
     );
     write('store.js', LOG_STORE.replace('process.env.SYNC', 'true'));
-    const [, command] = /check a fix of \(1\): .*?(grade .* --from 3 --rows crash-all)/.exec(said);
     t.regex(
-      await run(command),
-      /not seen in \d runs: a write.* run the promised rows that were left out: .* --from 3 --rows own-rounds .* status 0/,
+      await run('grade a.yaml --rows crash-all --seeds 1'),
+      /run all promised rows with: .* --rows promised .* status 0/,
     );
     t.deepEqual(readFindings().stores[0].failures, [{ ...other, ofOtherRelease: true }]);
+    const [, command] = /check each fix with: .*?(grade .* --rows promised .* --from 3) status 1/.exec(said);
+    t.regex(await run(command), /passed: no promise .*index.html status 0/);
   },
 );
 

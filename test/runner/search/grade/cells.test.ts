@@ -41,6 +41,7 @@ const doubts = (checker) => ({ reasons: { [checker]: 'why' } });
 const tests = (more) => ({ tested: { ...TESTED, ...more } });
 const writes = (writesReadBack) => tests({ writesReadBack });
 const acts = (succeeded, more) => tests({ actions: { compact: { begun: 1, succeeded } }, ...more });
+const SKIPPED = { facts: { skips: ['no leader is known'] } };
 const IDLE = { passed: PASSED.passed, idle: ['watches'] };
 const [ALONE, EXTRA] = [{ hasOneOpinion: true }, { situation: { isExtra: true } }];
 const ACCEPTED = { accepted: ['acknowledged-writes: x', 'register: x'] };
@@ -71,6 +72,11 @@ for (const [title, expected, runs, options] of [
   ['19 writes are read back', 'UUUUU', [writes(19)]],
   ['two runs read back 20 writes', 'YYYYY', [writes(19), writes(1)]],
   ['no fault takes effect', 'UUUUU', [tests({ faults: {} })]],
+  ['a fault is skipped in each run', 'UUUUU', [SKIPPED]],
+  ['a fault is skipped in one of two runs', 'YYYYY', [SKIPPED, {}]],
+  ['a fault is skipped in a mixture', 'YYYYY', [SKIPPED], { name: 'own-rounds' }],
+  ['one run has the fault, and another the writes', 'UUUUU', [writes(0), tests({ faults: {} })]],
+  ['a crash point is not reached', 'YYYYY', [{ facts: { unreachedPoint: 'sync log' } }]],
   ['none is meant to', 'YYYYY', [tests({ faults: {} })], { name: 'no-fault' }],
   ['only an action takes effect', 'YYYYY', [acts(1, { faults: {} })]],
   ['an action fails in its row', 'UUUUU', [acts(0)]],
@@ -191,6 +197,11 @@ for (const [title, expected, getRun, options] of [
   ['has tried 40 points', 2, (count) => points(count + 39, 50)],
   ['loses a write at a point', 1, (count) => ({ ...points(count), ...LOST })],
   ['has an accepted loss and open points', 5, (count) => ({ ...points(count), ...LOST }), ACCEPTED],
+  [
+    'has an expected loss and open points',
+    5,
+    (count) => ({ ...points(count), ...fails('acknowledged-writes', false) }),
+  ],
   ['has stale reads and open points', 5, (count) => ({ ...points(count), ...STALE })],
 ])
   test(`a row that ${title} ends after run ${expected}`, (t) => {

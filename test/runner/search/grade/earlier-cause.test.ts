@@ -94,9 +94,18 @@ test('a cause of a row without a star gets two runs', async (t) => {
   t.like(await regrade([[found('crash')]]), { unseen: [{ runs: 2 }] });
 });
 
-test('each mixed or aimed finding gets 16 runs after the promised rows, and a row if it fails', async (t) => {
-  const { order, unseen, row } = await regrade([[found('aimed')], [found('survived', loss('other'))]]);
-  t.regex(order, /^[^(]*\|( \(earlier-promised\)){32} [^(]*$/);
+test('a promised mixture is retested first, and gets its 16 runs after all rows, and a row if it fails', async (t) => {
+  const counts: number[] = [];
+  const { order, unseen, row } = await regrade(
+    [[found('aimed')], [found('survived', loss('other'))]],
+    {},
+    { options: { onMixedSearch: (count) => counts.push(count) } },
+  );
+  t.regex(
+    order,
+    /^no-fault( \(earlier-promised\)){2} [^(]*\|[^(]* lost [^(]*( \(earlier-promised\)){30} survived$/,
+  );
+  t.deepEqual(counts, [2]);
   t.like({ unseen, row }, { unseen: [{ runs: 16 }, { runs: 16 }], row: { 'earlier-promised': undefined } });
   t.like(await regrade([[found('aimed')]], { aimed: ifSaved }), {
     verdict: 'failed',
@@ -152,7 +161,7 @@ test('a run that has tested nothing is no clean run', async (t) => {
     { idle: [checker] },
     { failed: [checker] },
     { tested: { ...TESTED, writesReadBack: 0 } },
-    { refusedWrites: 0 },
+    { refusedWrites: 0, facts: { hasFaultyDisk: true } },
   ])
     t.like(await regrade([[found('full')]], { full }), { unseen: [{ runs: 0 }] });
 });
@@ -170,6 +179,11 @@ test('an equal key, an older key and a split cause match only across releases', 
     );
 });
 
+const FAILED_ACTION = {
+  facts: { actions: ['compact'] },
+  tested: { ...TESTED, actions: { compact: { begun: 1, succeeded: 0 } } },
+};
+
 function answer(run, earlier = found('kill')) {
   const cause = new EarlierCause([earlier]);
   cause.addSavedRun(earlier, { failures: [], ...run, grade: { ...PASSED, ...run.grade } });
@@ -185,7 +199,14 @@ test('a saved run passes only if its faults took effect, its checker decided, an
     [{ obstacle: 'it has no saved baseline' }, 'undecided'],
     [{ failures: [loss('other'), loss()] }, 'failed'],
     [{ failures: [loss('other')] }, 'other'],
-    [{ grade: { missedFault: 'no thread was stalled' } }, 'undecided'],
+    [{ grade: { facts: { hasPreemption: true } } }, 'undecided'],
+    [{ grade: { facts: { hasWithholding: true } } }, 'undecided'],
+    [{ grade: { facts: { hasFaultyDisk: true }, refusedWrites: 0 } }, 'undecided'],
+    [{ grade: { facts: { isCrashEarly: true } } }, 'undecided'],
+    [{ grade: { facts: { unreachedPoint: 'sync log' } } }, 'undecided'],
+    [{ grade: { facts: { skips: ['no leader is known'] } } }, 'undecided'],
+    [{ grade: FAILED_ACTION }, 'undecided'],
+    [{ grade: { ...FAILED_ACTION, facts: { actions: [] } } }, 'passed'],
     [{ grade: { reasons: { [checker]: 'no quorum' } } }, 'undecided'],
     [{ grade: { reasons: { workload: 'nothing succeeded' } } }, 'undecided'],
     [{ grade: { idle: [checker] } }, 'undecided'],
@@ -197,11 +218,7 @@ test('only a saved run that has passed counts as a run of its cause, and it deci
   const passed = await regrade([], {}, { earlier: [answer({})] });
   t.regex(passed.order, /^no-fault kill \(kill\) kill kill-all /);
   t.deepEqual(describeUnseen(passed), ['the saved run passes now; not seen in 4 runs: lost']);
-  const open = await regrade(
-    [],
-    {},
-    { earlier: [answer({ grade: { missedFault: 'no thread was stalled' } })] },
-  );
+  const open = await regrade([], {}, { earlier: [answer({ grade: { facts: { hasPreemption: true } } })] });
   t.regex(open.order, /^no-fault \(kill\) kill \(kill\) kill /);
   t.regex(describeUnseen(open)[0], /^the saved run is undecided \(no thread was stalled\); not seen/);
   const kill = ({ trial }) => !trial && { failures: [loss()] };
@@ -212,7 +229,11 @@ test('only a saved run that has passed counts as a run of its cause, and it deci
 
 test('a cause whose saved run fails again stays open, although the rows pass', async (t) => {
   const table = await regrade([], {}, { earlier: [answer({ failures: [loss()] })] });
-  t.deepEqual([table.unseen[0].runs, describeUnseen(table)], [0, ['the saved run fails again: lost']]);
+  t.deepEqual([table.verdict, table.findings.length], ['passed', 1]);
+  t.deepEqual(
+    [table.unseen[0].runs, describeUnseen(table)],
+    [0, ["the saved run fails again with its saved baseline, but passes with today's: lost"]],
+  );
 });
 
 test('the first retest has the cut run, and further ones have the whole run', async (t) => {
@@ -237,4 +258,44 @@ test('two earlier causes with one summary are told apart by their rows, or else 
     unseen.map(({ summary }) => summary),
     ['lost, in "a disk is full"', 'lost (b)', 'lost (c)'],
   );
+});
+
+test('a failing saved run keeps the store from passing until its retest has a verdict', async (t) => {
+  const kill = ({ trial }) => trial && { facts: { hasPreemption: true } };
+  const judge = async (accepted) =>
+    await regrade([], { kill }, { earlier: [answer({ failures: [loss()] })], accepted });
+  t.like(await judge([]), {
+    verdict: 'undecided',
+    error:
+      "kill breaks a promise with its saved baseline, and has not passed with today's; run it to see its failure",
+  });
+  t.is((await judge([loss().key])).verdict, 'passed');
+});
+
+test('a finding whose crash point is gone is dropped once its row has passed', async (t) => {
+  const count = async (own) => {
+    const kill = ({ trial }) => (trial ? { facts: { unreachedPoint: 'sync log' } } : own);
+    return (await regrade([[found('kill')]], { kill })).findings.length;
+  };
+  t.deepEqual([await count({}), await count({ hitHosts: [1] })], [0, 1]);
+});
+
+test('an action that had failed in a mixture need not succeed in its retest', async (t) => {
+  const failures = [{ ...loss(), file: 'own-rounds', unneeded: ['action compact'] }];
+  const { findings } = await regrade([], { 'own-rounds': { failures }, kill: { failures } });
+  t.deepEqual(
+    findings.map((finding) => [
+      finding.row,
+      answer({ grade: FAILED_ACTION }, finding).savedRun.answer.verdict,
+    ]),
+    [
+      ['kill', 'undecided'],
+      ['own-rounds', 'passed'],
+    ],
+  );
+});
+
+test('a finding is found by the name of its row, whatever the title was', async (t) => {
+  const { order } = await regrade([[found('kill', { row: 'kill', situation: 'an older title' })]]);
+  t.regex(order, /^no-fault \(kill\) kill /);
 });

@@ -4,6 +4,7 @@ import test from 'ava';
 import { runInMacrotask } from '../../../../src/base/os/run-in-macrotask.ts';
 import { tallyRun } from '../../../../src/runner/run/tally.ts';
 import { excuseLoad } from '../../../../src/runner/search/explore/trial.ts';
+import { listGaps } from '../../../../src/runner/search/grade/gaps.ts';
 import { runAimed, runGraded } from '../../../../src/runner/search/grade/graded-run.ts';
 import { loadCluster } from '../../../systems/services/small-cluster.ts';
 import { formatStoreScenario, LOG_STORE } from './stores.ts';
@@ -56,6 +57,20 @@ test('a sound run meets all models, and says whether two hosts were compared', a
 test('a run counts the hosts that were hit and the writes that a disk has refused', async (t) => {
   const { grade } = await run(t, { name: 'full', kinds: ['full'] });
   t.deepEqual([grade.hitHosts, grade.refusedWrites > 0], [[1], true]);
+});
+
+test('a fault that is skipped leaves a gap in its run', async (t) => {
+  const listIds = async (fault) => {
+    const rest = `timeFrom: ready\nheal: 900\nfaults: [{ at: 500, kill: db1, until: 700 }, ${fault}]`;
+    const { build, measureHere } = loadCluster(t, formatStoreScenario({ rest }), { 'store.js': LOG_STORE });
+    await runInMacrotask(measureHere);
+    const { grade } = await runInMacrotask(() => runGraded(build(1)));
+    return listGaps(grade, 'saved', () => false).map(({ reason }) => reason);
+  };
+  t.deepEqual(await listIds('{ at: 750, crash: db1, until: 800 }'), []);
+  t.deepEqual(await listIds('{ at: 750, crash: db1, until: 800 }, { at: 760, pause: db1, until: 770 }'), [
+    'a fault was skipped: all of them are down',
+  ]);
 });
 
 for (const [expect, breaksPromise] of [

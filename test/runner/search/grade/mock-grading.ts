@@ -2,7 +2,7 @@
 
 import { Budget } from '../../../../src/base/os/budget.ts';
 import { CONSISTENCY_MODELS } from '../../../../src/check/consistency/check-model.ts';
-import { placeFindings } from '../../../../src/runner/drive/grade-findings.ts';
+import { listOpenFindings, placeFindings } from '../../../../src/runner/drive/grade-findings.ts';
 import { readScenarioFile } from '../../../../src/runner/open/parse/scenario-file.ts';
 import { describeAdvice } from '../../../../src/runner/report/grade/advice.ts';
 import { createGradeReport } from '../../../../src/runner/report/grade/report.ts';
@@ -76,23 +76,20 @@ export async function grade(
   });
   placeFindings(earlier, grading, (path) => readFinding(path, scenario));
   await grading.run();
-  const { report } = createGradeReport(
-    [
-      {
-        name: '=a',
-        file: 'a.yaml',
-        grading,
-        swarm: { rounds: 6 },
-        isFinished: true,
-        ...(earlier.length > 0 && { earlier }),
-      },
-    ],
-    false,
-  );
+  const store = {
+    name: '=a',
+    file: 'a.yaml',
+    grading,
+    swarm: { rounds: 6 },
+    isFinished: !options.signal?.aborted,
+    ...(earlier.length > 0 && { earlier }),
+  };
+  const { report } = createGradeReport([store], false);
   return {
     ...report.stores[0],
     report,
     grading,
+    findings: listOpenFindings(store, report.stores[0]),
     notes: describeAdvice(grading).join(' '),
     row: Object.fromEntries(report.stores[0].rows.map((row) => [row.name, row])),
   };

@@ -2,6 +2,7 @@
 
 import test from 'ava';
 import { summarizeRow } from '../../../../src/runner/report/grade/grid.ts';
+import { formatGradePage } from '../../../../src/runner/report/grade/page.ts';
 import { formatGradeReport } from '../../../../src/runner/report/grade/terminal.ts';
 import { formatGradeCsv, formatGradeMarkdown } from '../../../../src/runner/report/grade/text-files.ts';
 import { PLAIN } from '../../../../src/runner/report/terminal/paint.ts';
@@ -18,7 +19,7 @@ test('the notes name a missing failover, both ends of a long cause, and the firs
   const { report } = await grade({ kill: down, crash: down }, { baseline: { failover: 'none' } });
   t.regex(
     formatGradeReport(report, '', PLAIN).join('\n'),
-    /in the baseline, no write succeeded.*a host loses power \(2\)\n.*first; .{200,400}fatal\n/s,
+    /killed; a host loses power\n.*first; .{200,400}fatal\n.*in the baseline, no write succeeded/s,
   );
 });
 
@@ -67,7 +68,7 @@ test('five causes fit 70 lines, and a lost disk is no cause if a kill does the s
   );
   const lines = formatGradeReport(report, '', PLAIN);
   t.true(lines.length <= 70, `${lines.length}`);
-  t.true(lines.includes('  (2) kill; seen in: a host is killed (2); a disk is lost (6)'));
+  t.true(lines.includes('  (2) kill; seen in: a host is killed; a disk is lost'));
 });
 
 test('the notes say why no crash point was tried', async (t) => {
@@ -96,4 +97,33 @@ test('a store that stays down gets one reason for its open cells, and the verdic
       '  failed: the store breaks a promise of its scenario; begin with (1)',
     ],
   );
+});
+
+test('causes are numbered from 1, beginning with the bugs, and cells show those numbers', async (t) => {
+  const lose = (id) => ({ failures: [{ ...LOST.failures[0], command: id, diagnosis: { id, summary: id } }] });
+  const table = await grade(
+    { loss: lose('mild'), pause: lose('a'), kill: lose('a'), partition: lose('a'), 'kill-all': lose('b') },
+    { swarm: 'faults: [pause, kill, partition]' },
+  );
+  t.deepEqual(
+    table.failures.map(({ number, causeNumber }) => `${number}:${causeNumber}`).join(' '),
+    '1:3 2:1 3:1 4:1 5:2',
+  );
+  t.deepEqual(table.row.kill.cells.writes.failures, [3]);
+  const text = formatGradeReport(table.report, 'index.html', PLAIN, () => ['next step']).join('\n');
+  t.regex(
+    text,
+    /a host is killed \* +NO \(1\).*\(1\) a; seen in: a host is paused; a host is killed; 1 more row/s,
+  );
+  t.regex(text, /page +index.html\nnext step$/);
+  t.not(table.advice.length, 0);
+  const page = formatGradePage(table.report, [], { script: '', hashOf: String });
+  t.true(page.includes('<a href="#failure=3">NO (1)</a>'));
+});
+
+test('a service that never becomes ready is an obstacle, and still fails the grading', async (t) => {
+  const unready = { ...failure('protocol'), diagnosis: { id: 'a', summary: 'not ready', isUnready: true } };
+  const { report, verdict } = await grade({ 'no-fault': { failures: [unready], tested: undefined } });
+  t.is(verdict, 'failed');
+  t.true(formatGradeReport(report, '', PLAIN).includes('  Obstacles to the test:'));
 });

@@ -1,9 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import test from 'ava';
+import { runInMacrotask } from '../../../../src/base/os/run-in-macrotask.ts';
 import { createGradeExecutor, toGrader } from '../../../../src/runner/drive/grade-tasks.ts';
 import { loadCluster } from '../../../systems/services/small-cluster.ts';
 import { formatStore } from '../../baseline/hooked-store.ts';
+import { formatStoreScenario, LOG_STORE } from './stores.ts';
 
 test('a finding checks only the promises and its own failure, so one that breaks no promise has its own file', async (t) => {
   // The hosts share nothing, so reads are stale and the hosts disagree.
@@ -26,4 +28,30 @@ expect: { no-fabricated-value: holds }`;
   t.regex(read('register'), /register: linearizable/);
   t.regex(read('register'), /key: register/);
   for (const name of ['convergence', 'register']) t.regex(read(name), /no-fabricated-value: holds/);
+});
+
+test('a finding is cut only if the shorter run has each of its failures', async (t) => {
+  const rest = 'swarm: { rounds: 1, failover: 300, faults: [crash], busy: false }';
+  const testcase = loadCluster(t, formatStoreScenario({ rest }), { 'store.js': LOG_STORE });
+  await runInMacrotask(testcase.measureHere);
+  const grader = toGrader(
+    createGradeExecutor(testcase, 1),
+    testcase.file,
+    join(dirname(testcase.file), 'out'),
+  );
+  const choice = { kinds: ['crash'], actions: [], plan: { name: 'crash-all', attempt: 0, isShort: true } };
+  const { cutTask } = await grader.runRow({
+    name: 'crash-all',
+    seed: 1,
+    choice,
+    known: [],
+    isPromised: true,
+  });
+  const isCut = async (failures) => {
+    await grader.cutFinding({ ...cutTask, failures });
+    return readFileSync(cutTask.file, 'utf8').includes('unshrunk:');
+  };
+  const [loss] = cutTask.failures;
+  t.false(await isCut([loss, { ...loss, key: 'only in the whole run' }]));
+  t.true(await isCut([loss]));
 });

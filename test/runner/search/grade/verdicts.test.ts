@@ -230,3 +230,8 @@ test('each run of a row has the next seed and attempt, and the points that are l
     [9, 2, undefined],
   ]);
 });
+
+test('a promise that only the second run without faults breaks fails the store', async (t) => {
+  const results = { 'no-fault': ({ isRetry }) => ({ digest: `${isRetry}`, ...(isRetry && LOST) }) };
+  t.is((await grade(results, { options: { seedCount: 1 } })).verdict, 'failed');
+});
