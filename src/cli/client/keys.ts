@@ -1,6 +1,7 @@
 /** Implements `put`, `delete` and `list`. */
 
 import { isUtf8 } from 'node:buffer';
+import { stringifyDeep } from '../../base/lib/json.ts';
 import type { Level } from '../../base/model/operation.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { parseDuration, parseInteger } from '../../base/os/parse-number.ts';
@@ -81,7 +82,7 @@ export async function list(
   try {
     await withRequestErrors(async () => {
       for await (const entry of client.list(options)) {
-        out.lines([flags.json === true ? JSON.stringify(entry) : formatEntry(entry)]);
+        out.lines([flags.json === true ? stringifyDeep(entry) : formatEntry(entry)]);
         if (!out.isOpen) break;
       }
     });
@@ -95,12 +96,12 @@ export async function list(
 }
 
 function formatEntry({ key, value }: ListEntry): string {
-  return value === undefined ? key : `${key} = ${JSON.stringify(value)}`;
+  return value === undefined ? key : `${key} = ${stringifyDeep(value)}`;
 }
 
 /** Returns the ETag that a node gives to this value. */
 function findEtag(text: string | undefined, parse: (text: string) => unknown): string | undefined {
-  return text === undefined ? undefined : computeEtag(JSON.stringify(parse(text)));
+  return text === undefined ? undefined : computeEtag(stringifyDeep(parse(text)));
 }
 
 async function readStandardInput(): Promise<string> {

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { setFlagsFromString } from 'node:v8';
-import { tryParseJson } from '../../base/lib/json.ts';
+import { stringifyDeep, tryParseJson } from '../../base/lib/json.ts';
 import { requireShallow } from '../../base/lib/limits.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { explainFileError } from '../../base/os/system-error.ts';
@@ -164,7 +164,7 @@ export type FormatBody = (body: unknown) => readonly string[];
 export function formatResponse(body: unknown, formatBody: FormatBody = () => []): string {
   const lines = formatBody(body);
   if (lines.length > 0) return lines.join('\n');
-  return typeof body === 'string' ? body : JSON.stringify(body);
+  return typeof body === 'string' ? body : stringifyDeep(body);
 }
 
 /** Returns the message of an RFC 9457 problem response, or `undefined` for any other body. */

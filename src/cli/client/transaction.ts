@@ -1,6 +1,6 @@
 /** Implements `store txn` and `store locks`. */
 
-import { tryParseJson } from '../../base/lib/json.ts';
+import { stringifyDeep, tryParseJson } from '../../base/lib/json.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { readPipedBytes } from '../../base/os/read-stream.ts';
 import { badInput, badUsage } from '../../base/os/user-error.ts';
@@ -50,9 +50,9 @@ export async function listLocks(
     path = page.cursor === undefined ? undefined : `/locks?cursor=${page.cursor}`;
   }
   const rows = locks.map(({ name, holder, token, value }) =>
-    [name, holder, `${token}`, JSON.stringify(value)].map(sanitize),
+    [name, holder, `${token}`, stringifyDeep(value)].map(sanitize),
   );
-  if (json) out.line(JSON.stringify({ locks }));
+  if (json) out.line(stringifyDeep({ locks }));
   else
     out.lines(
       rows.length === 0

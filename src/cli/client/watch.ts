@@ -1,3 +1,4 @@
+import { stringifyDeep } from '../../base/lib/json.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { badInput } from '../../base/os/user-error.ts';
 import type { Client } from '../../store/client/client.ts';
@@ -20,7 +21,7 @@ export async function watch(
   try {
     await withRequestErrors(async () => {
       for await (const change of client.watch(target, { after, wait })) {
-        out.lines([json ? JSON.stringify(change) : formatChange(change)]);
+        out.lines([json ? stringifyDeep(change) : formatChange(change)]);
         if (!out.isOpen) break;
       }
     }, '; with --wait, a watch waits for the nodes');
@@ -36,5 +37,5 @@ function formatTarget(target: Watched): string {
 }
 
 function formatChange({ key, value, isDeleted }: Change): string {
-  return isDeleted ? `${key} deleted` : `${key} = ${JSON.stringify(value)}`;
+  return isDeleted ? `${key} deleted` : `${key} = ${stringifyDeep(value)}`;
 }
