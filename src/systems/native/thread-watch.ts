@@ -13,7 +13,7 @@ function readProcFile(fd: number): string {
 }
 
 /** The names that Node gives its threads from version 24 on, as they are in `stat`. */
-const NODE_THREAD = /\((?:node-)?(?:MainThread|V8Worker)\)/;
+const NODE_THREAD = /\((?:node-)?(?:MainThread|V8Worker|WorkerThread|DelayedTaskSche)\)/;
 /** The number of clock_nanosleep, as it starts the file `syscall`. */
 const SLEEP_CALL = process.arch === 'arm64' ? '115 ' : '230 ';
 

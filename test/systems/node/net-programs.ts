@@ -280,8 +280,7 @@ export const PROGRAMS: Readonly<Record<string, string>> = {
       request.on('data', ({ length }) => seen[0] += length);
       for (const event of ['response', 'trailers', 'aborted', 'end', 'error']) request.on(event, (detail) => seen.push(detail?.code ?? event));
       await next(request, 'close');
-      // Newer versions of nghttp2 end the whole session for a short body, and older ones only its stream.
-      return seen.map((one) => one === 'ERR_HTTP2_ERROR' ? 'ERR_HTTP2_STREAM_ERROR' : one);`,
+      return seen;`,
     ]),
   ),
 };

@@ -7,17 +7,24 @@ import { runPrograms } from './run-programs.ts';
 
 let real: readonly string[];
 
-/** Runs all programs at once, and prints a line for each when it ends. */
-const SCRIPT = `${PRELUDE}
-const programs = [${Object.entries(PROGRAMS).map(([name, body]) => `[${JSON.stringify(name)}, async () => {${body}}]`)}];
+/** What Node 20 and 22 print where later versions are no model: with nghttp2 1.68, Node 24 hangs and Node 26 ends the session. */
+const RECORDED = { 'a client of HTTP/2 sees a short body': '[1,"response","ERR_HTTP2_STREAM_ERROR"]' };
+
+/** Runs programs at once, and prints a line for each when it ends. */
+const toScript = (programs: readonly (readonly [string, string])[]) => `${PRELUDE}
+const programs = [${programs.map(([name, body]) => `[${JSON.stringify(name)}, async () => {${body}}]`)}];
 const print = (text) => new Promise((resolve) => process.stdout.write(text + '\\n', resolve));
 const runs = programs.map(async ([name, run]) => print(name + ': ' + JSON.stringify(await run())));
 Promise.all(runs).then(() => process.exit());`;
 
 test.before(async (t) => {
-  const args = ['--input-type=module', '--eval', SCRIPT];
+  const script = toScript(Object.entries(PROGRAMS).filter(([name]) => !(name in RECORDED)));
+  const args = ['--input-type=module', '--eval', script];
   const { stdout } = await promisify(execFile)(process.execPath, args, { timeout: 60_000 });
-  real = stdout.trimEnd().split('\n').sort();
+  real = [
+    ...stdout.trimEnd().split('\n'),
+    ...Object.entries(RECORDED).map((entry) => entry.join(': ')),
+  ].sort();
   t.is(real.length, Object.keys(PROGRAMS).length);
 });
 
@@ -27,7 +34,7 @@ for (const reads of [undefined, 'whole'])
     async (t) => {
       const { printed } = await runPrograms(
         t,
-        { app: SCRIPT },
+        { app: toScript(Object.entries(PROGRAMS)) },
         { network: { addresses: 'real', reads }, end: 10_000 },
       );
       const lines = printed.map((line) => line.replace('app1: ', ''));

@@ -94,6 +94,7 @@ test('Temporal.Now and navigator describe the simulated host', (t) => {
 import vm from 'node:vm';
 setTimeout(() => {
   always('one processor', (globalThis.navigator?.hardwareConcurrency ?? 1) === 1);
+  always('locks', !!globalThis.navigator?.locks === ${Number.parseInt(process.versions.node, 10) >= 24});
   always('has what Node has', 'Temporal' in globalThis === ${hasTemporal});
   if (!globalThis.Temporal) return;
   const { Now } = Temporal;

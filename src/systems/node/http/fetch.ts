@@ -29,7 +29,8 @@ export const FORM_BOUNDARY = /----formdata-undici-\d+/g;
 /** How many different boundaries a seed can choose from. */
 const BOUNDARY_COUNT = 1 << 20;
 
-const HAS_UNDICI_8 = Number.parseInt(process.versions['undici'] ?? '', 10) >= 8;
+/** Node 20 and 22 have version 6, Node 24 has 7, and Node 26 has 8. */
+const UNDICI_VERSION = Number.parseInt(process.versions['undici'] ?? '', 10);
 /** The defaults that `fetch` adds after `sec-fetch-mode`. */
 const HEADERS_AFTER_MODE = ['user-agent', 'pragma', 'cache-control', 'accept-encoding'];
 
@@ -77,15 +78,14 @@ export function createFetch(
   return (input, init) => {
     refuseOptions('fetch', init, ['dispatcher']);
     if (serviceProcess.hasSetDispatcher) refuseCall("the global fetch after undici's setGlobalDispatcher");
-    if (!HAS_UNDICI_8) return fetch(input, { ...init, dispatcher: { dispatch } } as object);
-    const dispatcher = {
-      dispatch: (options: DispatchOptions, handler: ControlledHandler) =>
-        dispatch(
-          { ...options, headers: toEarlierHeaders(options.headers, input, init) },
-          toDispatchHandler(handler),
-        ),
-    };
-    return fetch(input, { ...init, dispatcher } as object).catch(throwWithStack);
+    const dispatchControlled = (options: DispatchOptions, handler: ControlledHandler) =>
+      dispatch(
+        { ...options, headers: toEarlierHeaders(options.headers, input, init) },
+        toDispatchHandler(handler),
+      );
+    const dispatcher = { dispatch: UNDICI_VERSION < 8 ? dispatch : dispatchControlled };
+    const response = fetch(input, { ...init, dispatcher } as object);
+    return UNDICI_VERSION < 7 ? response : response.catch(throwWithStack);
   };
 }
 
@@ -110,7 +110,7 @@ function toEarlierHeaders(
   return { ...before, ...fetchMode, ...Object.fromEntries(entries), ...fetchMode };
 }
 
-/** Node 26 no longer gives an error the stack of the code that awaits `fetch`. */
+/** From Node 24 on, a failure lacks the stack of the code that awaits `fetch`. */
 function throwWithStack(error: unknown): never {
   if (error instanceof TypeError) Error.captureStackTrace(error);
   throw error;

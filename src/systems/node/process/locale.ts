@@ -114,10 +114,17 @@ export function createTemporal(now: () => number): object {
   return Object.create(temporal, { Now: { value: Now, writable: true, configurable: true } }) as object;
 }
 
-/** Creates the `navigator` of a host. It has no `locks`, which need the real event loop. */
+/** Creates the `navigator` of a host. */
 export function createNavigator(): object {
-  const { userAgent } = Reflect.get(globalThis, 'navigator') as { readonly userAgent: string };
-  return { hardwareConcurrency: 1, language: LOCALE, languages: [LOCALE], platform: 'linux x64', userAgent };
+  const { userAgent, locks } = Reflect.get(globalThis, 'navigator') as Readonly<Record<string, unknown>>;
+  return {
+    hardwareConcurrency: 1,
+    language: LOCALE,
+    languages: [LOCALE],
+    platform: 'linux x64',
+    userAgent,
+    locks,
+  };
 }
 
 /** Returns the classes of `Intl` that take a locale, by name. */
