@@ -10,7 +10,13 @@ import { OWN_CODES } from '../../src/runner/report/recording/event-log.ts';
 import { EVENT_KINDS } from '../../src/runner/run/event-kinds.ts';
 import { application, temporaryFolder, testcases } from '../cli/application.ts';
 import { follow } from '../cli/follow.ts';
-import { editReference, OTHER_HASH, RESTARTS_HEARTBEAT, writeNode } from '../store/own/edited-node.ts';
+import {
+  editReference,
+  FORGETS_REMOVED,
+  OTHER_HASH,
+  RESTARTS_HEARTBEAT,
+  writeNode,
+} from '../store/own/edited-node.ts';
 import { inBrowser, open, openAt, timeIs } from './page.ts';
 
 /** Starts the command. @returns its process, and the address that it prints */
@@ -221,6 +227,15 @@ inBrowser('a failure of membership marks its two nodes and no key, and shows the
   await page.locator('[data-key]').press('Enter');
   await page.locator('.key td', { hasText: /n3\s+crashed/ }).waitFor();
   t.deepEqual(complaints, []);
+  await page.close();
+});
+
+inBrowser('the story of a revived member opens at the gossip that has revived it', async (t) => {
+  const { page } = await openAt(
+    (await play(t, 'singlefailure.conf', '--protocol', writeNode(t, [FORGETS_REMOVED])))[1],
+  );
+  await page.locator('[data-story] [aria-current]', { hasText: 'takes the crashed n5 back' }).waitFor();
+  t.is(await page.locator('.node.marked').count(), 2);
   await page.close();
 });
 

@@ -120,7 +120,7 @@ inBrowser(
   'the key has a row for a replica without a copy, and a crashed holder stores nothing',
   async (t) => {
     const { page } = await open();
-    await page.locator('[data-story] button', { hasText: '9 nodes remove n8 from the ring' }).click();
+    await page.locator('[data-story] button', { hasText: '9 nodes remove n8 as a member' }).click();
     await timeIs(page, 196.5);
     await page.locator('[data-tab="key"]').click();
     await page.locator('.key tr', { hasText: /n3\s+no copy/ }).waitFor();

@@ -17,10 +17,11 @@ export function listSteps(explanation: readonly StoryLine[], playback: Playback)
         ? [createStep(at, event.tick, `${getNodeName(playback, event.node)} crashes`)]
         : [],
     );
+  const removals = listRemovals(playback).filter(({ eventIndex }) => !explained.has(eventIndex));
   const stabilizations = playback.stabilizations.map(({ eventIndex, from, text }) =>
     createStep(eventIndex, from, text),
   );
-  return [...explanation, ...crashes, ...listRemovals(playback), ...stabilizations].sort(
+  return [...explanation, ...crashes, ...removals, ...stabilizations].sort(
     (a, b) => a.eventIndex - b.eventIndex,
   );
 }
@@ -50,7 +51,7 @@ function listRemovals(playback: Playback): readonly StoryLine[] {
     return createStep(
       first,
       from,
-      `${removers} ${getNodeName(playback, event.node)} from the ring${to > from ? `, until tick ${to}` : ''}`,
+      `${removers} ${getNodeName(playback, event.node)} as a member${to > from ? `, the last at tick ${to}` : ''}`,
     );
   });
 }
