@@ -75,7 +75,7 @@ export const REPLICATION_MUTANTS: readonly Mutant[] = [
   {
     name: 'silence-means-absent',
     file: 'src/store/node/replication/pending-operation.ts',
-    find: "reason: isAbsent ? 'not-found' : 'unavailable' };",
+    find: "reason: this.isAbsent ? 'not-found' : 'unavailable' };",
     replace: "reason: 'not-found' };",
     breaks: 'a read without a quorum says that the key is not there',
   },

@@ -45,7 +45,7 @@ async function loadOnlyWhatIsNeeded(
   if (!isVaried(flags) && files.every((file) => CLASSIC_EXTENSIONS.includes(extname(file))))
     return loadAll(files, loadClassicTestcase);
   const { loadTestcase } = await import('../../runner/open/load.ts');
-  const { formatSideEffects } = await import('../../runner/open/side-effects.ts');
+  const { formatSideEffects } = await import('../side-effects.ts');
   return loadAll(files, (file) => {
     const testcase = loadTestcase(file, flags);
     const isBuiltIn = isVaried(flags) && flags.protocol === undefined;

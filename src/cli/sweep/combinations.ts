@@ -5,13 +5,13 @@ import { groupBy } from '../../check/collections.ts';
 import { findTestcases } from '../../runner/open/find.ts';
 import { loadTestcase } from '../../runner/open/load.ts';
 import { CLASSIC_EXTENSIONS, FOLDER_SCAN_EXTENSIONS } from '../../runner/open/parse/testcase.ts';
-import { formatSideEffects } from '../../runner/open/side-effects.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
 import { formatQuorumWarning } from '../../runner/run/format-facts.ts';
 import { formatStatedValues, isVaried } from '../../runner/run/variation.ts';
 import { runsStore } from '../../sim/scenario/own-node.ts';
 import { resolveSettings } from '../../store/node/profiles.ts';
 import { listCombinations } from '../parse-set.ts';
+import { formatSideEffects } from '../side-effects.ts';
 import type { SweepFlags } from './flags.ts';
 
 /** With `--csv` alone there is one combination without values, so that the runs report all their facts. */

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { must } from '../../base/lib/assert.ts';
 import { version } from '../../base/os/home.ts';
+import { relativeToCwd } from '../open/examples.ts';
 import { formatRunCommand } from '../open/run-command.ts';
 import type { Testcase } from '../open/testcase.ts';
 import { formatExperimentChart } from '../report/experiment/chart.ts';
@@ -42,7 +43,11 @@ export class SweepReporter {
     );
     if (testcases[0]?.set === undefined) return;
     this.#files.add(join(folder, TABLE_FILE), formatExperimentCsv, OUT_ADVICE);
-    this.#files.add(join(folder, CHART_FILE), formatExperimentChart, OUT_ADVICE);
+    this.#files.add(
+      join(folder, CHART_FILE),
+      (report) => formatExperimentChart(report, relativeToCwd),
+      OUT_ADVICE,
+    );
   }
 
   /** Of this process, without the results of a resumed journal. */

@@ -1,6 +1,5 @@
 /** Plots the facts that differ in a sweep against its first setting, with a panel for each fact and a line for each series. */
 
-import { relative } from 'node:path';
 import { groupBy } from '../../../check/collections.ts';
 import { formatStatedValues } from '../../run/variation.ts';
 import type { FactStatistic, FactValue } from '../../search/sweep/fact-tally.ts';
@@ -36,7 +35,7 @@ interface Axis {
   readonly values: readonly string[];
 }
 
-export function formatExperimentChart(sweep: SweepReport): string {
+export function formatExperimentChart(sweep: SweepReport, formatPath: (file: string) => string): string {
   const { testcases } = sweep;
   const axes = Object.keys(testcases[0]?.set ?? {}).map((name) => ({
     name,
@@ -44,7 +43,7 @@ export function formatExperimentChart(sweep: SweepReport): string {
   }));
   const axis = axes.find(({ values }) => values.length > 1) ?? axes[0] ?? { name: '', values: [''] };
   const series = groupBy(testcases, ({ file, set: { [axis.name]: _, ...others } = {} }) =>
-    [relative('.', file), ...formatStatedValues(others)].join(' '),
+    [formatPath(file), ...formatStatedValues(others)].join(' '),
   );
   const { differing, constant } = chooseFacts(sweep);
   const haveAllPassed = testcases.every(({ held, runs }) => held === runs);

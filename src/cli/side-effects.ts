@@ -1,7 +1,7 @@
-import { joinWithAnd } from '../../base/lib/words.ts';
-import { resolveSettings } from '../../store/node/profiles.ts';
-import { SETTING_NAMES } from './parse/scenario-file.ts';
-import type { Testcase } from './testcase.ts';
+import { joinWithAnd } from '../base/lib/words.ts';
+import { SETTING_NAMES } from '../runner/open/parse/scenario-file.ts';
+import type { Testcase } from '../runner/open/testcase.ts';
+import { resolveSettings } from '../store/node/profiles.ts';
 
 /** Lists the settings that `--loss` or `--set` has changed although no flag names them, and the flags that undo that. */
 export function formatSideEffects(varied: Testcase, plain: Testcase): string | undefined {
