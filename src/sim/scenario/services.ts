@@ -97,6 +97,8 @@ export interface CommandPlan extends ProcessFields {
   readonly limits?: { readonly memoryMb?: number; readonly cpuSeconds?: number };
   /** How many processors the programs of a host see. `withDefaultProcessors` has the default for a store. */
   readonly processors?: number;
+  /** Whether Orrery, and not the user, has set `PYTHONUNBUFFERED`. Only a loaded plan has this. */
+  readonly isUnbufferedByDefault?: boolean;
   readonly file?: never;
   readonly use?: never;
 }

@@ -41,7 +41,7 @@ export function getPreparedFolder(
   serverWords: readonly string[],
   inputs: Inputs,
 ): PreparedFolder {
-  const { words, project, date, processors } = command;
+  const { words, project, date, tracing } = command;
   const findPaths = (line: readonly string[]): readonly string[] =>
     listPossiblePaths(line).map((word) => resolve(project.workingFolder, word));
   // An argument may be anything, such as too long for a path.
@@ -49,7 +49,7 @@ export function getPreparedFolder(
   const dataFolders = findPaths(serverWords.slice(1)).filter(
     (path) => path.startsWith(`${project.workingFolder}/`) && attempt(() => lstatSync(path))?.isDirectory(),
   );
-  const key = JSON.stringify([words, project, modificationTimes, dataFolders, inputs, date, processors]);
+  const key = JSON.stringify([words, project, modificationTimes, dataFolders, inputs, date, tracing]);
   const folder = preparedFolders.get(key) ?? new PreparedFolder(command, dataFolders, inputs);
   preparedFolders.set(key, folder);
   return folder;

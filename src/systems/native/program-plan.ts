@@ -20,6 +20,7 @@ export interface ProgramPlan {
   readonly date?: string | undefined;
   /** How many processors it sees under the tracer; 1 by default. */
   readonly processors?: number | undefined;
+  readonly isUnbufferedByDefault?: boolean | undefined;
   readonly limits: ProgramLimits;
   /** Whether its standard streams look like a terminal. */
   readonly hasTerminal?: boolean | undefined;

@@ -5,7 +5,7 @@ import { startCoverage } from './code-coverage/traced-coverage.ts';
 import { checkLineEnds, findProgram, serverEnvironment } from './environment.ts';
 import type { HostFolder } from './host-folder.ts';
 import { listLinkedPackages } from './linked-packages.ts';
-import type { ProgramLimits } from './program-plan.ts';
+import type { ProgramLimits, ProgramPlan } from './program-plan.ts';
 import { getDefaultLimits } from './program-plan.ts';
 import { listPossiblePaths, type Project, toMountedPath, toViewPath } from './project.ts';
 import { NODE_HOOK } from './runtime-hooks.ts';
@@ -18,7 +18,8 @@ interface CommandSettings {
   readonly mayBeBuilt: boolean;
   readonly limits: CommandPlan['limits'];
   readonly date?: CommandPlan['date'];
-  readonly processors?: number | undefined;
+  /** What only the tracer applies. */
+  readonly tracing?: Pick<ProgramPlan, 'processors' | 'isUnbufferedByDefault'>;
   /** The command whose PATH this one shares, since both run on a host at the same time. */
   readonly beside?: ServerCommand | undefined;
   /** The service for whose code coverage the command counts. */
@@ -30,7 +31,7 @@ export class ServerCommand {
   readonly words: readonly string[];
   readonly project: Project;
   readonly date: CommandPlan['date'];
-  readonly processors: number | undefined;
+  readonly tracing: CommandSettings['tracing'];
   readonly #limits: ProgramLimits;
   readonly #tracerPath: string;
   readonly #service: string | undefined;
@@ -46,7 +47,7 @@ export class ServerCommand {
     words: readonly string[],
     project: Project,
     tracerPath: string,
-    { mayBeBuilt, limits, date, processors, beside, service }: CommandSettings,
+    { mayBeBuilt, limits, date, tracing, beside, service }: CommandSettings,
   ) {
     const [name = ''] = words;
     const program = name.includes('/') ? resolve(project.workingFolder, name) : name;
@@ -60,7 +61,7 @@ export class ServerCommand {
     this.#shared = beside === undefined ? {} : beside.#shared;
     this.#service = service;
     this.date = date;
-    this.processors = processors;
+    this.tracing = tracing;
     this.words = words;
     this.project = project;
     this.#tracerPath = tracerPath;
@@ -94,7 +95,7 @@ export class ServerCommand {
       errorFile: options.errorFile ?? folder.errorFile,
       seed: options.seed,
       date: this.date,
-      processors: this.processors,
+      ...this.tracing,
       limits: { ...this.#limits, outputBytes: options.outputBytes ?? this.#limits.outputBytes },
       hasTerminal: options.hasTerminal,
       coverage: startCoverage(this.#service, project, folder.path),

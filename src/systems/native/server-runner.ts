@@ -33,7 +33,17 @@ export class ServerRunner {
    * @throws ProgramError if there is no such program or folder, or no tracer for this machine
    */
   constructor(plan: CommandPlan, scenarioFolder: string) {
-    const { command, prepare, cwd = '.', files = {}, env = {}, limits, date, processors } = plan;
+    const {
+      command,
+      prepare,
+      cwd = '.',
+      files = {},
+      env = {},
+      limits,
+      date,
+      processors,
+      isUnbufferedByDefault,
+    } = plan;
     const tracer = lookUpTracer();
     if (tracer.kind === 'missing')
       throw new ProgramError(
@@ -48,7 +58,7 @@ export class ServerRunner {
     const project = findProject(workingFolder, [...words, ...(prepareWords ?? []), ...mounted]);
     this.#mountPoints = listMountPoints(plan, project, scenarioFolder);
     const mayBeBuilt = prepare !== undefined || Object.keys(files).length > 0;
-    const settings = { mayBeBuilt, limits, date, processors };
+    const settings = { mayBeBuilt, limits, date, tracing: { processors, isUnbufferedByDefault } };
     this.#files = files;
     this.#createCommand = (line, beside) =>
       new ServerCommand(line, project, tracer.path, { ...settings, beside });

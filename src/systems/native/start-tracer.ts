@@ -48,6 +48,7 @@ class TracerSpawner {
       plan.hasTerminal ? 1 : '',
       plan.coverage ? 1 : '',
       plan.processors ?? 1,
+      plan.isUnbufferedByDefault ? 1 : '',
       variables.length,
       ...variables,
       command,

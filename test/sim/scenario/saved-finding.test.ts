@@ -52,6 +52,7 @@ test("only a finding of an earlier release leaves Python's output buffered, also
     '',
     '',
   ]);
+  t.is(getValue(formatScenario(build(`${text}savedBy: 0.11.0`))), '1');
 });
 
 test('only a finding of an earlier release runs a set-up client again, also when it is saved again', (t) => {

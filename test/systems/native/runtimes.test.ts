@@ -65,3 +65,19 @@ needs(TRACER, succeeds('g++ --version && test $(uname -m) = x86_64', 'g++ on x86
     t.is(new Set([...first, ...draw('2')]).size, 8);
   },
 );
+
+needs(TRACER, 'python3').test(
+  "a Python whose output is a file keeps only the user's PYTHONUNBUFFERED",
+  async (t) => {
+    const script = '/usr/bin/python3 lose.py >journal; echo "$(cat journal)" $(/usr/bin/python3 lose.py)';
+    const folder = createFiles(t, {
+      'lose.py': 'import os; print("kept"); os._exit(0)',
+      'plain.sh': script,
+      'own.sh': `export PYTHONUNBUFFERED=1; ${script}`,
+    });
+    const run = async (app) => (await runIn(folder, { services: { app } })).lines.map((line) => line.trim());
+    t.deepEqual(await run({ command: 'sh plain.sh' }), ['kept']);
+    t.deepEqual(await run({ command: 'sh plain.sh', env: { PYTHONUNBUFFERED: '1' } }), ['kept kept']);
+    t.deepEqual(await run({ command: 'sh own.sh' }), ['kept kept']);
+  },
+);

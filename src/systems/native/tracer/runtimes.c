@@ -34,6 +34,7 @@ static const struct runtime {
   { .name = "java", .options = { "-Xbatch" } },
   { .name = "ruby", .hook = "/run/origins.rb", .options = { "-r/run/origins.rb" } },
   { .name = "python", .hook = "/run/sitecustomize.py", .search_path = "PYTHONPATH=", .first_path = "/run" },
+  { .name = "python" },
 };
 
 /** Maps a file that the thread has open, or its executable for NO_FD. The result is empty if that fails. */
@@ -134,14 +135,23 @@ static void copy_arguments(struct stack *stack, const struct runtime *runtime) {
   for (uint64_t word; (word = add_word(stack, read_word(stack))) != 0;) check_for_sandbox(stack, runtime, read_argument(stack, word));
 }
 
-static void copy_environment(struct stack *stack, const struct runtime *runtime) {
+bool is_unbuffered_by_default; // Set by the start request.
+
+/** Orrery sets the variable for the sake of its own log. In a file, it would hide a missing flush. */
+static bool drops_unbuffered(struct thread *thread, const struct runtime *runtime) {
+  struct stat output;
+  return is_unbuffered_by_default && strcmp(runtime->name, "python") == 0 && stat_descriptor(thread, STDOUT_FILENO, &output) &&
+         S_ISREG(output.st_mode);
+}
+
+static void copy_environment(struct stack *stack, const struct runtime *runtime, const char *dropped) {
   const char *name = runtime->search_path;
   uint64_t folders = 0;
   for (uint64_t word; (word = read_word(stack)) != 0;) {
     const char *variable = read_argument(stack, word);
     check_for_sandbox(stack, runtime, variable);
     if (name != NULL && strncmp(variable, name, strlen(name)) == 0) folders = word + strlen(name);
-    else add_word(stack, word);
+    else if (dropped == NULL || strcmp(variable, dropped) != 0) add_word(stack, word);
   }
   if (name != NULL) {
     const char *others = folders == 0 ? "" : read_argument(stack, folders);
@@ -157,9 +167,11 @@ void configure_runtime(struct thread *thread) {
   const struct runtime *runtime = find_runtime(thread);
   struct registers registers;
   if (runtime == NULL || !read_registers(thread->tid, &registers)) return;
+  const char *dropped = drops_unbuffered(thread, runtime) ? "PYTHONUNBUFFERED=1" : NULL;
+  if (runtime->options[0] == NULL && runtime->search_path == NULL && dropped == NULL) return;
   struct stack stack = { .tid = thread->tid, .next_word = registers.stack_pointer, .top = registers.stack_pointer };
   copy_arguments(&stack, runtime);
-  copy_environment(&stack, runtime);
+  copy_environment(&stack, runtime, dropped);
   // The auxiliary vector has pairs of a type and a value, and ends with the type 0.
   for (uint64_t type = 1; type != 0; add_word(&stack, read_word(&stack))) type = add_word(&stack, read_word(&stack));
   registers.stack_pointer = push(&stack, stack.words.bytes, stack.words.size);

@@ -1,4 +1,6 @@
+import { statSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
+import { attempt } from '../../../base/lib/attempt.ts';
 import { detectEncoding } from '../../../base/lib/detect-encoding.ts';
 import { listSkippedLines, parseComposeEnv, parseNodeEnv } from '../../../base/lib/env-file.ts';
 import { mapTexts } from '../../../base/lib/json.ts';
@@ -6,11 +8,13 @@ import { LIMITS, Quota } from '../../../base/lib/limits.ts';
 import { formatCount } from '../../../base/lib/words.ts';
 import { readStart } from '../../../base/os/read-in-chunks.ts';
 import { badInput, withinLimits } from '../../../base/os/user-error.ts';
-import type { ProcessPlan, WorkloadHostPlan } from '../../../sim/scenario/services.ts';
+import type { CommandPlan, ProcessPlan, WorkloadHostPlan } from '../../../sim/scenario/services.ts';
 import { quoteWord, splitCommand } from '../../native/command-words.ts';
 
 /** `${envFile.NAME}` lets a scenario use a secret without holding it. `${envFile.NAME:key}` is a parameter of a URL. */
 export const ENV_REFERENCE = /\$\{envFile\.([^{}\s:]+)(?::([\w.-]+))?\}/g;
+
+const SCRIPT_BYTES = 65_536;
 
 /** In a script of the shell. */
 const CLOSED_QUOTES = /\\.|'[^']*'|"(?:\\.|[^"\\])*"/g;
@@ -163,6 +167,18 @@ export function withVariables(plan: ProcessPlan, folder: string): ProcessPlan {
   if (plan.command === undefined) return withEnvFiles(plan, folder);
   const { PYTHONUNBUFFERED, ...env } = plan.env ?? {};
   if (PYTHONUNBUFFERED === '') return withEnvFiles({ ...plan, env }, folder);
-  const filled = withEnvFiles(plan, folder);
-  return { ...filled, env: { PYTHONUNBUFFERED: '1', ...filled.env } };
+  const filled = withEnvFiles(plan, folder) as CommandPlan;
+  const isOwn = filled.env?.['PYTHONUNBUFFERED'] !== undefined || setsUnbuffered(plan, folder);
+  return { ...filled, env: { PYTHONUNBUFFERED: '1', ...filled.env }, isUnbufferedByDefault: !isOwn };
+}
+
+/** The tracer drops the default for output into a file, but cannot tell it from the same value in a start script. */
+function setsUnbuffered({ command, cwd = '.', files = {} }: CommandPlan, folder: string): boolean {
+  const paths = command.split(/[\s'";&|]+/).map((word) => resolve(folder, cwd, word));
+  const scripts = paths.map((path) =>
+    attempt(() => statSync(path).isFile() && readStart(path, SCRIPT_BYTES)),
+  );
+  return [command, ...Object.values(files), ...scripts].some((text) =>
+    `${text}`.includes('PYTHONUNBUFFERED='),
+  );
 }
