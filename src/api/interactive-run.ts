@@ -4,7 +4,8 @@ import { simulate } from '../runner/run/simulate.ts';
 import { closeSimulation, endSimulation, openSimulation } from '../runner/run/simulation.ts';
 import { createRecorder } from '../runner/run/trace.ts';
 import type { Act, Action } from '../sim/scenario/act.ts';
-import type { Scenario } from '../sim/scenario/scenario.ts';
+import { namesOnly, withReruns } from '../sim/scenario/expand/services.ts';
+import type { HostPlan, Scenario } from '../sim/scenario/scenario.ts';
 import type { RareEvent } from '../sim/trace/event.ts';
 import type { SimulationOptions } from '../sim/world/simulation-options.ts';
 import { MACHINE_BUSY_MESSAGE, playUntilOverOrHung } from '../systems/protocol/time-limit.ts';
@@ -42,6 +43,8 @@ export class InteractiveRun {
   readonly #scenario: Scenario;
   /** Sorted by tick and shared with the simulation, which reads each act only when it is due. */
   readonly #acts: Act[];
+  /** Shared with the simulation too. */
+  readonly #hosts: HostPlan[];
   readonly #simulation: ReturnType<typeof openSimulation>;
   readonly #sleepers = new Set<Sleeper>();
   #addedActCount = 0;
@@ -57,8 +60,9 @@ export class InteractiveRun {
   constructor(scenario: Scenario, options: SimulationOptions, onEvent: (event: RareEvent) => void) {
     this.#scenario = scenario;
     this.#acts = [...scenario.acts];
+    this.#hosts = [...scenario.hosts];
     this.#simulation = openSimulation(
-      { ...scenario, acts: this.#acts },
+      { ...scenario, acts: this.#acts, hosts: this.#hosts },
       createRecorder({ onRareEvent: onEvent }),
       options,
     );
@@ -99,6 +103,7 @@ export class InteractiveRun {
     const endTick = Math.max(1, tick - this.#origin);
     return {
       ...scenario,
+      hosts: this.#hosts,
       acts: this.#acts.filter(({ at }) => at < endTick),
       heal: heal !== undefined && heal.at < endTick ? heal : undefined,
       endTick,
@@ -117,6 +122,12 @@ export class InteractiveRun {
       number: actNumber,
       ...createAction(actNumber),
     });
+  }
+
+  /** Call this for a restart, crash or kill. As in a file, one of a set-up client alone implies `setup: rerun`. */
+  allowRerun(numbers: readonly number[]): void {
+    for (const [index, host] of this.#hosts.entries())
+      if (numbers.length > 0 && namesOnly(numbers, host, this.#hosts)) this.#hosts[index] = withReruns(host);
   }
 
   /** Calls `wake` after `ticks` ticks. Returns a function that cancels the wait. */

@@ -3,6 +3,7 @@
 import { runInMacrotask } from '../base/os/run-in-macrotask.ts';
 import { badUsage } from '../base/os/user-error.ts';
 import { judge } from '../runner/run/judge.ts';
+import { listSkippedSetUps } from '../runner/run/list-caveats.ts';
 import { dropSnapshots } from '../runner/run/snapshots.ts';
 import { toFileFields } from '../sim/scenario/format/scenario.ts';
 import type { Scenario as InternalScenario } from '../sim/scenario/scenario.ts';
@@ -155,6 +156,7 @@ async function checkRun(
       createSimulationError(scenario, toScenarioObject(scenario, options), cause, {
         folder: resolveFolder(options),
         reproduce,
+        notes: listSkippedSetUps(scenario, events).map(({ example }) => example),
       }),
     );
   };

@@ -218,17 +218,21 @@ function createFaultControls(run: InteractiveRun, scenario: Scenario): FaultCont
   const toNodeNumber = createNodeResolver(scenario);
   const select = (nodes: readonly NodeName[]) =>
     ({ kind: 'numbers', numbers: nodes.map(toNodeNumber) }) as const;
+  const selectToEnd = (nodes: readonly NodeName[]) => {
+    run.allowRerun(select(nodes).numbers);
+    return select(nodes);
+  };
   // A group that is not an array is passed through, for `completeGroups` to reject.
   const toGroupNumbers = (group: readonly NodeName[]): readonly number[] =>
     Array.isArray(group) ? group.map(toNodeNumber) : (group as readonly number[]);
   return {
-    crash: (...nodes) => run.addAct(() => ({ kind: 'crash', hosts: select(nodes) })),
+    crash: (...nodes) => run.addAct(() => ({ kind: 'crash', hosts: selectToEnd(nodes) })),
     restart: (...nodes) =>
-      run.addAct(() => ({ kind: 'restart', hosts: select(nodes), disk: { kind: 'kept' } })),
+      run.addAct(() => ({ kind: 'restart', hosts: selectToEnd(nodes), disk: { kind: 'kept' } })),
     kill: (...nodes) => {
       if (!runsServices(scenario))
         throw badUsage('only services have a process apart from their host; use crash');
-      run.addAct(() => ({ kind: 'kill', hosts: select(nodes) }));
+      run.addAct(() => ({ kind: 'kill', hosts: selectToEnd(nodes) }));
     },
     signal: (name, ...nodes) => {
       if (!runsServices(scenario) || !SIGNAL_NAMES.includes(name))

@@ -46,12 +46,17 @@ export function createSimulationError(
   internalScenario: InternalScenario,
   scenario: Scenario,
   cause: unknown,
-  { folder, reproduce }: { readonly folder: string; readonly reproduce: string },
+  {
+    folder,
+    reproduce,
+    notes,
+  }: { readonly folder: string; readonly reproduce: string; readonly notes: readonly string[] },
 ): SimulationError {
   const { title, seed } = internalScenario;
   const lines = [
     `${title}: failed with seed ${seed}`,
     ...formatCause(internalScenario, cause),
+    ...notes,
     ...(runsServices(internalScenario) ? saveRun(internalScenario, folder) : []),
     `reproduce: the same test with ${reproduce}`,
   ];

@@ -23,7 +23,7 @@ import { CHECKER_FUNCTIONS, expectedAnswers, expectedReads } from './checker-tab
 import { ClientHistory, chooseHistoryModel } from './client-history.ts';
 import { collectCalls } from './judge-calls.ts';
 import type { JudgedRow } from './judged-row.ts';
-import { listCaveats, type Warning } from './list-caveats.ts';
+import { isSkippedSetUp, listCaveats, listSkippedSetUps, type Warning } from './list-caveats.ts';
 import { judgeBothReadings, listGuessedReplies, type Reply } from './readings.ts';
 import { judgeFutileActions } from './recovery/count-actions.ts';
 import type { Coverage } from './recovery/coverage.ts';
@@ -56,6 +56,7 @@ export class Judge {
   readonly #trace = new StoreTrace();
   readonly #coverage: CoverageCounter | undefined;
   readonly #warnings: Warning[] = [];
+  readonly #skippedSetUps: RareEvent[] = [];
   #hasGuess = false;
 
   constructor(scenario: Scenario) {
@@ -70,6 +71,7 @@ export class Judge {
     this.#trace.add(event);
     if (event.kind === 'noted' && (event.note.kind === 'warned' || event.note.kind === 'not-simulated'))
       this.#warnings.push(event.note);
+    if (isSkippedSetUp(event)) this.#skippedSetUps.push(event);
     if (event.kind === 'replied' && event.guess) this.#hasGuess = true;
     this.#coverage?.add(event);
     return this.#clients.add(event);
@@ -106,8 +108,12 @@ export class Judge {
       judgesPanics(scenario) && isChecked(scenario, 'no-panic')
         ? (judgePanics(this.#trace, scenario).caveats ?? [])
         : undefined;
-    const caveats = runsServices(scenario) ? listCaveats(scenario, this.#warnings, guessed, crashes) : [];
-    return { rows, met: combineMet(rows), ...(caveats.length > 0 && { caveats }), ...(facts && { facts }) };
+    const met = combineMet(rows);
+    const caveats = [
+      ...(runsServices(scenario) ? listCaveats(scenario, this.#warnings, guessed, crashes) : []),
+      ...(met === 'no' ? listSkippedSetUps(scenario, this.#skippedSetUps) : []),
+    ];
+    return { rows, met, ...(caveats.length > 0 && { caveats }), ...(facts && { facts }) };
   }
 
   /** A second trace would need all lines of the hosts again, so the replies are exchanged within this one. */

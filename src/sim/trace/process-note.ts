@@ -60,3 +60,6 @@ export function formatLogLine(note: AnyNote): string | undefined {
 export function findSignal(event: TraceEvent): string | undefined {
   return event.kind === 'noted' && event.note.kind === 'signal-received' ? event.note.signal : undefined;
 }
+
+/** The remark on a set-up client whose host has restarted. Digests depend on it. */
+export const SKIPPED_SET_UP = 'has finished its set-up, and does not run again';

@@ -8,7 +8,7 @@ import type { SignalName } from '../../sim/scenario/faults/hosts/host-controls.t
 import type { CustomProtocol } from '../../sim/scenario/protocol-program.ts';
 import { sanitizeOutput } from '../../sim/trace/format/name.ts';
 import type { CommonNote } from '../../sim/trace/kinds.ts';
-import { formatLogLine } from '../../sim/trace/process-note.ts';
+import { formatLogLine, SKIPPED_SET_UP } from '../../sim/trace/process-note.ts';
 import type { Host } from '../../sim/world/host.ts';
 import type { Progress } from '../protocol/time-limit.ts';
 import { CustomProtocolError, ProcessEndError } from '../sandbox/custom-protocol-error.ts';
@@ -32,6 +32,8 @@ export interface ServiceOptions {
   /** Whether an operator keeps the process from starting. */
   readonly isHeld: () => boolean;
   readonly acceptsExit: () => boolean;
+  /** Whether a set-up client runs at each restart. A test function can turn that on during its run. */
+  readonly reruns: () => boolean;
   /** Whether it serves others, unlike a job that may finish. */
   readonly isServer: boolean;
   readonly hasWorkload: boolean;
@@ -81,8 +83,8 @@ export class ManagedService {
 
   /** Whether it is a set-up client that must not run again, since it would recreate what the services have lost. */
   get #isSetUpDone(): boolean {
-    const { role, reruns } = this.kernel.plan;
-    return this.#hasSetUp || (role === 'setup' && !reruns && this.exitStatus === 0);
+    if (this.kernel.plan.role !== 'setup' || this.#options.reruns()) return false;
+    return this.#hasSetUp || this.exitStatus === 0;
   }
 
   get hasEnded(): boolean {
@@ -273,10 +275,7 @@ export class ManagedService {
     spawned.isPaused = host.state === 'paused';
     this.serviceProcess = spawned;
     if (this.#hasSetUp) {
-      this.kernel.record({
-        kind: 'process-remark',
-        text: 'has finished its set-up, and does not run again',
-      });
+      this.kernel.record({ kind: 'process-remark', text: SKIPPED_SET_UP });
       spawned.exitStatus = 0;
       return spawned.end();
     }

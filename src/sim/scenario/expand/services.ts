@@ -78,10 +78,20 @@ export function planServices(file: ServicesFile): readonly HostPlan[] {
  * `rerun`, because shrinking could otherwise turn a restart of all hosts into one that reruns the client.
  */
 export function isRestartedAlone(file: ScenarioFile, host: HostPlan, hosts: readonly HostPlan[]): boolean {
-  const isOwn = (number: number): boolean => hosts[number - 1]?.process?.service === host.process?.service;
   const isAimed = (entry: Readonly<Record<string, unknown>>): boolean =>
-    RESTARTING_FAULTS.map((kind) => entry[kind]).some((list) => Array.isArray(list) && list.every(isOwn));
-  return host.process?.role === 'setup' && file.savedBy === undefined && file.faults.some(isAimed);
+    RESTARTING_FAULTS.map((kind) => entry[kind]).some(
+      (list) => Array.isArray(list) && namesOnly(list, host, hosts),
+    );
+  return file.savedBy === undefined && file.faults.some(isAimed);
+}
+
+/** Whether all these numbers are hosts of the same client or service as `host`. */
+export function namesOnly(numbers: readonly number[], host: HostPlan, hosts: readonly HostPlan[]): boolean {
+  return numbers.every((number) => hosts[number - 1]?.process?.service === host.process?.service);
+}
+
+export function withReruns(host: HostPlan): HostPlan {
+  return host.process?.role === 'setup' ? { ...host, process: { ...host.process, reruns: true } } : host;
 }
 
 /** A plan as a file has it. */
