@@ -3,6 +3,7 @@ import type Inspector from 'node:inspector';
 import { createRequire } from 'node:module';
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { attempt } from '../base/lib/attempt.ts';
 import { bundleProtocol } from '../systems/protocol/load/bundle.ts';
 import { seemsToExport } from '../systems/protocol/load/entry.ts';
 import { loadProgram, openBundle } from '../systems/protocol/load/load.ts';
@@ -17,6 +18,7 @@ export interface BundledProtocol {
   readonly bundle: string;
 }
 
+const require = createRequire(import.meta.url);
 const bundlesByDefinition = new WeakMap<object, BundledProtocol | undefined>();
 
 /**
@@ -33,14 +35,26 @@ export function findAndBundleProtocol(
 }
 
 function bundleDefiningFile(definition: ProtocolFunction | ProtocolClass): BundledProtocol | undefined {
-  // Exports are matched by the function's name, so an anonymous function cannot be found.
-  const file = definition.name === '' ? undefined : findDefiningFile(definition);
+  const { file, loaded } = inspectDefinition(definition);
   if (file === undefined) return undefined;
   try {
     const sourceCode = readFileSync(file, 'utf8');
+    const isExported = definition.name !== '' && seemsToExport(sourceCode, definition.name);
+    // What a factory has made has no name of its own, and another file may export it.
+    const made = findExport(
+      definition,
+      loaded.filter((other) => !isExported || other === file),
+    );
+    if (made !== undefined) {
+      const bundle = bundleProtocol(made.file, basename(made.file));
+      // Throws if the file cannot be loaded in a node.
+      openBundle(bundle, 'default').readExports();
+      return { ...made, bundle };
+    }
+    if (definition.name === '') return undefined;
     // A synchronous protocol that is not exported can run in the test's process. An async protocol needs
     // simulated promises, so it has to be bundled even if it is not exported.
-    if (!seemsToExport(sourceCode, definition.name))
+    if (!isExported)
       return looksAsync(definition) ? bundleDeclaration(file, sourceCode, definition.name) : undefined;
     const bundle = bundleProtocol(file, basename(file));
     // Evaluates the module to list its exports. No protocol is started, so the name `default` is unused.
@@ -56,6 +70,24 @@ function bundleDefiningFile(definition: ProtocolFunction | ProtocolClass): Bundl
   }
 }
 
+/** Finds an export by identity. Only modules that Node has loaded are asked, so that no code of the user runs twice. */
+function findExport(
+  definition: object,
+  files: readonly string[],
+): Omit<BundledProtocol, 'bundle'> | undefined {
+  for (const file of files) {
+    // A module that is still being evaluated, as the test's own may be, cannot be required.
+    const name = attempt(() => {
+      const exports = require(file);
+      return exports === definition
+        ? 'default'
+        : Object.keys(exports).find((key) => exports[key] === definition);
+    });
+    if (name !== undefined) return { file, name };
+  }
+  return undefined;
+}
+
 /** Bundles a protocol that a test file declares at its top level but does not export, without the tests. */
 function bundleDeclaration(file: string, sourceCode: string, name: string): BundledProtocol | undefined {
   // With several declarations of that name, the one at the top level may not be the function that was passed.
@@ -67,9 +99,9 @@ function bundleDeclaration(file: string, sourceCode: string, name: string): Bund
   return { file, name, bundle };
 }
 
-/** Heuristic: whether the source of a protocol contains `async`, `await`, `.then(` or `.sleep(`. */
+/** Heuristic: whether the source of a protocol waits for a promise or sets a timer. */
 function looksAsync(definition: object): boolean {
-  return /\basync\b|\bawait\b|\.then\(|\.sleep\(/.test(`${definition}`);
+  return /\basync\b|\bawait\b|\.then\(|\.sleep\(|\bset(?:Timeout|Interval)\(/.test(`${definition}`);
 }
 
 function countDeclarations(sourceCode: string, name: string): number {
@@ -80,21 +112,30 @@ function countDeclarations(sourceCode: string, name: string): number {
 
 /**
  * Returns the path of the file that defines a function, by reading V8's internal `[[FunctionLocation]]`
- * property through the inspector. An in-process session answers synchronously.
+ * property through the inspector. An in-process session answers synchronously. `loaded` has the files of the user
+ * whose exports `require` returns without running them again.
  */
-function findDefiningFile(definition: object): string | undefined {
-  const { console: inspectorConsole, Session } = createRequire(import.meta.url)(
-    'node:inspector',
-  ) as typeof Inspector;
+function inspectDefinition(definition: object): {
+  readonly file: string | undefined;
+  readonly loaded: readonly string[];
+} {
+  const { console: inspectorConsole, Session } = require('node:inspector') as typeof Inspector;
   const session = new Session();
-  const urlsByScriptId = new Map<string, string>();
+  const files = new Map<string, string>();
+  const loaded = Object.keys(require.cache);
   let objectId = '';
   let scriptId = '';
   session.connect();
   session.on('Runtime.consoleAPICalled', ({ params }) => {
     objectId = params.args[0]?.objectId ?? '';
   });
-  session.on('Debugger.scriptParsed', ({ params }) => urlsByScriptId.set(params.scriptId, params.url));
+  session.on('Debugger.scriptParsed', ({ params: { scriptId, url, isModule } }) => {
+    const file = (url.startsWith('file:') && attempt(() => fileURLToPath(url))) || url;
+    files.set(scriptId, file);
+    // A loader such as tsx hooks `require`, and would compile and run a second copy.
+    if (isModule && url.startsWith('file:') && !/[?#]/.test(url) && !('.ts' in require.extensions))
+      loaded.push(file);
+  });
   session.post('Runtime.enable');
   // Logging yields a remote object ID for the function. Only debuggers see the message.
   inspectorConsole.debug(definition);
@@ -105,6 +146,5 @@ function findDefiningFile(definition: object): string | undefined {
   // Enabling the debugger emits `scriptParsed` for every loaded script.
   session.post('Debugger.enable');
   session.disconnect();
-  const url = urlsByScriptId.get(scriptId);
-  return url?.startsWith('file:') ? fileURLToPath(url) : url;
+  return { file: files.get(scriptId), loaded: loaded.filter((file) => !file.includes('node_modules')) };
 }

@@ -3,10 +3,12 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { runInNewContext } from 'node:vm';
 import test from 'ava';
-import { run, type Scenario } from '../../src/api/index.ts';
+import { run, type Scenario, simulate } from '../../src/api/index.ts';
 import type { Protocol } from '../../src/sim/scenario/protocol.ts';
 import { temporaryFolder } from '../cli/application.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
+import { expiring } from './expiring.ts';
+import { fleeting, lasting } from './expiring-variants.ts';
 import { hermit, hermits } from './hermits.ts';
 import { Replica } from './replica.ts';
 
@@ -194,5 +196,36 @@ test('a class that a file exports may wait, and each incarnation has the whole f
   t.deepEqual(
     notes.map(({ note }) => note),
     [1, 1].map((count) => ({ kind: 'said', text: `request ${count}` })),
+  );
+});
+
+const writeThenRead = {
+  title: 'A value stays',
+  cluster: { nodes: 1 },
+  faults: [
+    { at: 10, operation: { put: 'k', value: 'v', by: 'n1' } },
+    { at: 500, operation: { read: 'k', by: 'n1' } },
+  ],
+  end: 600,
+  expect: { register: 'linearizable' },
+} as const;
+
+test('each imported protocol of a factory has simulated timers, and its own arguments', async (t) => {
+  const results = await Promise.all(
+    [lasting, fleeting].map((protocol) => run({ ...writeThenRead, protocol })),
+  );
+  t.deepEqual(
+    results.map(({ passed }) => passed),
+    [true, false],
+  );
+});
+
+test('a protocol without a file is refused if it sets a timer, also in a function that it calls', async (t) => {
+  const scenario = { ...writeThenRead, protocol: expiring(100) };
+  await t.throwsAsync(run(scenario), { message: /sets a real timer.*pass its path/ });
+  const { protocol } = scenario;
+  await t.throwsAsync(
+    simulate({ nodes: 1, protocol }, ({ client }) => client.put('k', 'v')),
+    { message: /sets a real timer/ },
   );
 });
