@@ -66,7 +66,7 @@ export function findRevival(
   return undefined;
 }
 
-function quoteMessage({ message }: Receipt): string {
+export function quoteMessage({ message }: Pick<Receipt, 'message'>): string {
   const text = message.kind === 'guest' ? message.text : '';
   return text.length > MAX_MESSAGE_LENGTH ? `${text.slice(0, MAX_MESSAGE_LENGTH)}…` : text;
 }

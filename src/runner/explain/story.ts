@@ -14,6 +14,7 @@ import { CausalGraph } from './causal-graph.ts';
 import { createFocus, type Focus } from './focus.ts';
 import { draftCallLines } from './format-calls.ts';
 import { draftCopyLines } from './format-copies.ts';
+import { draftLostMessageLines } from './format-lost-messages.ts';
 import { draftMembershipLines, findObservedMembers } from './format-members.ts';
 import { draftLastMessages, draftOwnOperationLines } from './format-own-node.ts';
 import { draftNoteLines } from './format-protocol-notes.ts';
@@ -141,6 +142,7 @@ function tellByEvents(recording: Recording, witness: TraceWitness): Steps {
     ...storyPart.drafts,
     ...(pair ? draftLastMessages(events, pair) : []),
     ...(maelstromCalls?.drafts ?? []),
+    ...draftLostMessageLines(events, witnessIndexes, wording),
     ...draftNoteLines(events, storyPart.relevantIndexes, fromTick, wording),
     ...draftFaultLines(events, storyPart.relevantIndexes, faultTicks, scenario),
     ...(focus.includesAllHosts ? draftEarlierCrashLines(events, faultTicks.from, scenario) : []),
