@@ -5,7 +5,7 @@ import { compareEdits } from './edits.ts';
 import { compareKilled, compareKilledJob } from './kills.ts';
 import { compareWithLogs } from './logs.ts';
 import { ignoring } from './normalize.ts';
-import { countSuccesses, type Damage, type Observation } from './observation.ts';
+import { countSuccesses, type Damage, MIN_STALL_MS, measureStall, type Observation } from './observation.ts';
 import { compareOverlap } from './overlaps.ts';
 import { type Deviation, listSerial, type RaceCase, type Reference } from './question.ts';
 import { isSameResponse, isServerError } from './responses.ts';
@@ -48,12 +48,20 @@ function compareBurst({ run, references: [inTurn] }: RaceCase, hasLimit: boolean
   const listFatal = ({ damage }: Observation): readonly Damage[] =>
     damage.filter(({ kind }) => kind !== 'open-transaction');
   const damage = listFatal(run);
-  if (inTurn === undefined || (damage.length === 0 && !hasLimit && !run.responses.some(isServerError)))
+  const stallMs = measureStall(run);
+  if (
+    inTurn === undefined ||
+    (damage.length === 0 && !hasLimit && !run.responses.some(isServerError) && stallMs < MIN_STALL_MS)
+  )
     return [];
   // What goes wrong in turn too, such as a leak of connections, is no race.
   if (listFatal(inTurn.observe()).length > 0) return [];
   if (damage.length > 0) return [{ kind: 'damage', damage }];
   const [count, rightCount] = [countSuccesses(run), countSuccesses(inTurn.observe())];
+  // A queue explains a wait that is no longer than all requests take in turn.
+  const inTurnMs = inTurn.observe().responses.reduce((sum, response) => sum + (response?.durationMs ?? 0), 0);
+  if (count < rightCount && stallMs >= inTurnMs + MIN_STALL_MS)
+    return [{ kind: 'successes', count, rightCount, stallMs }];
   return count < rightCount || (count > rightCount && hasLimit)
     ? [{ kind: 'successes', count, rightCount }]
     : [];

@@ -143,6 +143,22 @@ export function getToleranceMs(...runs: readonly Observation[]): number {
   return Math.max(...runs.map(({ lengthMs }) => lengthMs));
 }
 
+/** Pools give up after 5 s or more. A client that polls for a lock tries again sooner. */
+export const MIN_STALL_MS = 4000;
+
+/**
+ * Returns the longest time for which requests that were sent at once have all waited without any response, before one
+ * of them failed. Under mere overload, some request ends every so often.
+ */
+export function measureStall({ responses }: Observation): number {
+  const ended = responses.flatMap((response) => response ?? []).sort((a, b) => a.durationMs - b.durationMs);
+  const stalls = ended.map((response, index) => {
+    const isFatal = ended.slice(index).some(reportsError);
+    return isFatal ? response.durationMs - (ended[index - 1]?.durationMs ?? 0) : 0;
+  });
+  return Math.max(0, ...stalls);
+}
+
 export function countSuccesses({ responses }: Observation): number {
   return responses.filter((response) => !reportsError(response)).length;
 }

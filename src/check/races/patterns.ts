@@ -4,7 +4,14 @@ import { isOnFile } from '../../sim/traffic/files.ts';
 import { actsOn } from '../../sim/traffic/units.ts';
 import type { Chain } from './chain.ts';
 import type { Difference } from './differences.ts';
-import { isWriting, type Observation, reportsError, type Statement } from './observation.ts';
+import {
+  isWriting,
+  MIN_STALL_MS,
+  measureStall,
+  type Observation,
+  reportsError,
+  type Statement,
+} from './observation.ts';
 import type { Question } from './question.ts';
 
 export type Pattern =
@@ -26,6 +33,7 @@ export type Pattern =
   | 'nested-connection'
   | 'rewritten-in-place'
   | 'two-writes'
+  | 'beside-transaction'
   | 'two-systems'
   | 'repeated'
   | 'open-transaction'
@@ -36,6 +44,7 @@ export type Pattern =
 export interface RaceFacts {
   readonly run: Observation;
   readonly shown: readonly Observation[];
+  readonly question: Question;
   readonly chain: Chain;
   readonly differences: readonly Difference[];
 }
@@ -47,7 +56,8 @@ export function findRacePattern(facts: RaceFacts): Pattern | undefined {
     differences,
   } = facts;
   if (run.statements.some(isDeadlocked)) return hasCrossedLocks(run) ? 'lock-order' : undefined;
-  if (isPoolStuck(run)) return 'nested-connection';
+  if (isPoolStuck(run) || (facts.question.kind === 'burst' && hasPoolGivenUp(run)))
+    return 'nested-connection';
   if (read === undefined) return undefined;
   if (isOnFile(read)) return findFilePattern(read, facts);
   if (isWriting(read))
@@ -203,6 +213,31 @@ function isPoolStuck({ damage, statements }: Observation): boolean {
     damage.filter(({ kind }) => kind === 'open-transaction').length > 1 &&
     statements.every(({ result, expects }) => result !== undefined || expects !== 'reply')
   );
+}
+
+/** Several transactions stand still until requests fail, and the database has refused nothing. */
+function hasPoolGivenUp(run: Observation): boolean {
+  const { statements } = run;
+  const idle = statements.filter((one, index) => {
+    const previous = statements
+      .slice(0, index)
+      .findLast(({ transaction }) => transaction === one.transaction);
+    return one.transaction && previous && one.atMs - previous.atMs >= MIN_STALL_MS;
+  });
+  return (
+    measureStall(run) >= MIN_STALL_MS && idle.length > 1 && statements.every(({ result }) => !result?.error)
+  );
+}
+
+/** Returns the BEGIN of a transaction that is still open while its request writes outside of it. */
+export function findBypassedBegin(statements: readonly Statement[]): Statement | undefined {
+  return statements.find((begin, index) => {
+    if (begin.role !== 'begin' || typeof begin.by !== 'number') return false;
+    const end = statements.findIndex((one) => one.transaction === begin.transaction && one.transactionEnd);
+    return statements
+      .slice(index, end < 0 ? undefined : end)
+      .some((one) => one.by === begin.by && isWriting(one) && one.transaction !== begin.transaction);
+  });
 }
 
 function isBeforeCommit(message: Statement, { statements }: Observation): boolean {

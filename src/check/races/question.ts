@@ -68,7 +68,12 @@ export type Deviation =
       readonly column: string;
       readonly isGuarded: boolean;
     }
-  | { readonly kind: 'successes'; readonly count: number; readonly rightCount: number }
+  | {
+      readonly kind: 'successes';
+      readonly count: number;
+      readonly rightCount: number;
+      readonly stallMs?: number;
+    }
   | { readonly kind: 'foreign-data'; readonly actor: number; readonly word: string };
 
 /** Returns the references that leave out no actor. */

@@ -181,8 +181,9 @@ export const RULES = defineRules([
   {
     name: 'overload',
     verdict: 'mild',
-    reason: 'Fewer requests succeed in a burst than when they are sent one after the other.',
-    excuses: (one) => one.kind === 'successes' && one.count < one.rightCount,
+    reason:
+      'Fewer requests succeed in a burst than when they are sent one after the other. The rule does not apply if all requests wait 4 s longer than they take together in turn, as in a deadlock.',
+    excuses: (one) => one.kind === 'successes' && one.count < one.rightCount && one.stallMs === undefined,
   },
   {
     name: 'log-file',

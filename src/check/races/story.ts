@@ -3,7 +3,13 @@ import type { WireProtocol } from '../../sim/traffic/exchange.ts';
 import { type Chain, type Clues, traceBack } from './chain.ts';
 import type { Difference } from './differences.ts';
 import { isWriting, type Observation, type Statement } from './observation.ts';
-import { findCrashPattern, findRacePattern, isDeadlocked, type Pattern } from './patterns.ts';
+import {
+  findBypassedBegin,
+  findCrashPattern,
+  findRacePattern,
+  isDeadlocked,
+  type Pattern,
+} from './patterns.ts';
 import type { Question } from './question.ts';
 
 const MAX_STATEMENTS = 8;
@@ -48,7 +54,7 @@ export function tellRace(
 ): Story {
   const { statements } = run;
   const chain = traceBack({ ...origin, run, differences, heldAt });
-  const found = findRacePattern({ run, shown, chain, differences });
+  const found = findRacePattern({ run, shown, question, chain, differences });
   const isSameJob =
     question.kind === 'job-hosts' &&
     (found === 'stale-check' || found === 'several-rows' || found === 'counter');
@@ -71,7 +77,10 @@ export function tellRace(
   return {
     chain,
     pattern: isSameJob ? 'job-on-two-hosts' : found,
-    protocols: all.flatMap((one) => (!isOfRead || one === chain.read ? [one.protocol] : [])),
+    // A pool may deadlock before any request has sent more than BEGIN.
+    protocols: (all.length > 0 ? all : statements).flatMap((one) =>
+      !isOfRead || one === chain.read ? [one.protocol] : [],
+    ),
     statements: picked,
     unsent: [],
     resent: [],
@@ -83,6 +92,10 @@ export function tellCrash({ run, shown, question }: Runs, differences: readonly 
   const sent = run.statements.slice(0, count);
   const whole = listWrites(shown.at(-1));
   const pattern = findCrashPattern(run, whole, question);
+  const begin =
+    pattern === 'two-writes' && whole.every(({ protocol }) => protocol === 'postgres' || protocol === 'mysql')
+      ? findBypassedBegin(sent)
+      : undefined;
   const written = sortByDamage(sent.filter(isWriting).reverse(), differences);
   const resent = run.statements
     .slice(count)
@@ -95,9 +108,12 @@ export function tellCrash({ run, shown, question }: Runs, differences: readonly 
     );
   return {
     chain: { write: written[0] },
-    pattern,
+    pattern: begin ? 'beside-transaction' : pattern,
     protocols: whole.map(({ protocol }) => protocol),
-    statements: pickStatements(sent, written.slice(0, MAX_STATEMENTS - MAX_UNSENT)),
+    statements: pickStatements(
+      sent,
+      [...(begin ? [begin] : []), ...written].slice(0, MAX_STATEMENTS - MAX_UNSENT),
+    ),
     unsent: sortByDamage(shown.at(-1)?.statements.slice(count).filter(isWriting) ?? [], differences).slice(
       0,
       resent.length > 0 ? 0 : MAX_UNSENT,

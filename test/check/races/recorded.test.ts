@@ -141,6 +141,10 @@ const ADVISED = {
     'crash job:app exports': ADVICE['job-unfinished'].postgres,
     'crash job:app wallets': ADVICE['job-repeated'].postgres,
   },
+  'pools.cjs': {
+    'race POST /tickets': ADVICE['nested-connection'].postgres,
+    'crash POST /tickets shows': ADVICE['beside-transaction'].postgres,
+  },
   'crowds.cjs': {
     'race POST /notes notes': ADVICE['nested-connection'].postgres,
     'retry POST /credits credits': ADVICE.repeated.postgres,
@@ -158,6 +162,12 @@ test('each cause gets its advice, in at most eight statements, and each piece of
   const listTexts = (table: object) =>
     [...new Set(Object.values(table).flatMap(Object.values))].filter(Boolean).sort();
   t.deepEqual(listTexts(ADVISED), listTexts(ADVICE));
+});
+
+test('a pool that gives up says how long the requests waited, and a bypassed transaction shows its BEGIN', async (t) => {
+  const { text } = await searchRecording(getApp('pools.cjs'), false);
+  t.regex(text, /no request ends for 60 s, and then 10 fail/);
+  t.regex(text, /^CRASH.*BEGIN.*UPDATE shows/ms);
 });
 
 test('the most harmful finding comes first, and the two halves of a deadlock have one cause', async (t) => {

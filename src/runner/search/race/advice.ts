@@ -90,6 +90,9 @@ export const ADVICE: Readonly<Record<Pattern, ByServer>> = {
     sqlite: ONE_TRANSACTION,
     redis: 'Send these writes together, between MULTI and EXEC.',
   },
+  'beside-transaction': forSql(
+    "The request has begun a transaction, but writes on another connection. Send each write through the transaction's own connection, and not through the pool.",
+  ),
   'two-systems': forSql(`No transaction spans two systems. ${OUTBOX}`),
   repeated: forSql('Store the key under a unique constraint, in the transaction that has the effect.'),
   'open-transaction': forSql(

@@ -146,6 +146,8 @@ function formatEffect(violation: Violation, diagnosed: Diagnosed): string {
         ? `the data is right, but ${responses}`
         : `a request gets a server error that no serial order gives: ${responses}`;
     case 'successes':
+      if (violation.stallMs !== undefined)
+        return `no request ends for ${Math.round(violation.stallMs / 1000)} s, and then ${violation.rightCount - violation.count} fail that succeed in turn`;
       return `${violation.count} succeed, and in turn ${violation.rule ? '' : 'only '}${violation.rightCount}`;
 
     case 'double-success':

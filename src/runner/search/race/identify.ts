@@ -37,7 +37,7 @@ function rankHarm({ violations: [worst], cause, outcomes: [{ run }] }: Diagnosed
   return [
     worst?.kind === 'foreign-data' || (hasWrongCall && !run.killed),
     (isLasting && !run.killed) ||
-      worst?.kind === 'successes' ||
+      (worst?.kind === 'successes' && worst.stallMs === undefined) ||
       worst?.kind === 'lost-value' ||
       worst?.kind === 'overwritten',
     worst?.kind === 'damage' || worst?.kind === 'double-success' || worst?.kind === 'shared-value',

@@ -187,6 +187,12 @@ export const APPS: readonly App[] = [
     ],
   },
   {
+    file: 'pools.cjs',
+    stores: ['postgres'],
+    flow: ['POST /tickets'],
+    keys: ['race POST /tickets', 'crash POST /tickets shows'],
+  },
+  {
     file: 'advice-postgres.cjs',
     stores: ['postgres'],
     hasProvider: true,
