@@ -6,6 +6,7 @@ import { runInMacrotask } from '../../src/base/os/run-in-macrotask.ts';
 import { findTimers } from '../../src/runner/baseline/find-timers.ts';
 import { loadTestcase } from '../../src/runner/open/load.ts';
 import { dropSnapshots } from '../../src/runner/run/snapshots.ts';
+import { diagnose } from '../../src/runner/search/grade/diagnose.ts';
 import { runGraded } from '../../src/runner/search/grade/graded-run.ts';
 import { createCrashPoint } from '../../src/sim/nemesis/tried-points.ts';
 import { temporaryFolder } from '../cli/application.ts';
@@ -72,11 +73,27 @@ needs(TRACER, 'curl').serial(
   },
 );
 
-needs(TRACER, 'curl').serial('only the host of an action is killed, after its last action', async (t) => {
+const PURGE = { action: { name: 'purge', host: 2 }, ticks: 50 };
+
+needs(TRACER, 'curl').serial('the host of an action and one follower restart in turn after it', async (t) => {
   const { play } = load(t, 'purges', 'purge-skipped-at-start');
-  const { grade, failures } = await play({ action: { name: 'purge', host: 2 }, ticks: 50 }, [], true);
+  const { grade, failures } = await play(PURGE, [], true);
   t.like(failures, [{ checker: 'convergence' }]);
-  t.deepEqual([grade.hitHosts, grade.tested.faults], [[2], { 'kill of one host': 1 }]);
+  t.deepEqual([grade.hitHosts, grade.tested.faults], [[2, 3], { 'kill of one host': 3 }]);
+});
+
+needs(TRACER, 'curl').serial('a host that misses an action while it is down is found', async (t) => {
+  const { grade, failures } = await load(t, 'purges', 'purge-missed-while-down').play(PURGE, []);
+  t.regex(failures[0].text, /one on db1 and db2, another on db3; .* raise recovery/);
+  t.is(diagnose(failures[0]).summary, 'the hosts end up with different states after the action purge');
+  t.false(grade.rare.lacksActionInOutage);
+});
+
+needs(TRACER, 'curl').serial('an action that needs all hosts is no failure, and is reported', async (t) => {
+  const needsThird = (text) => text.replace(/'(curl.*purge)'/, `"sh -c 'curl -sf db3:8000/state && $1'"`);
+  const { grade, failures } = await load(t, 'purges', 'no-bug', needsThird).play(PURGE, []);
+  t.deepEqual([failures, grade.reasons, grade.rare.lacksActionInOutage], [[], {}, true]);
+  t.true(grade.passed.includes('convergence'));
 });
 
 needs(TRACER, 'curl').serial(
@@ -84,18 +101,19 @@ needs(TRACER, 'curl').serial(
   async (t) => {
     const onlyAtThird = (text) => text.replace(/'(curl.*purge)'/, `"sh -c 'test \${index} = 3 && $1'"`);
     const { play } = load(t, 'purges', 'purge-skipped-at-start', onlyAtThird);
-    const { failures } = await play({ action: { name: 'purge', host: 2 }, ticks: 50 }, [], true);
-    t.regex(failures[0].text, /one on db1 and db2, another on db3/);
+    const { grade, failures } = await play(PURGE, [], true);
+    t.like(failures, [{ checker: 'convergence' }]);
+    t.deepEqual(grade.hitHosts, [2, 3]);
   },
 );
 
 needs(TRACER, 'curl').serial(
   'with a majority up, the host that does the work of an action is killed',
   async (t) => {
-    const code = `let purgeCount = 0;
+    const code = `let seenCount = 0;
 if (isLeader) setInterval(() => {
-  if (entries.filter(({ key }) => !key).length === purgeCount) return;
-  purgeCount = entries.filter(({ key }) => !key).length;
+  if (entries.filter(({ key }) => !key).length === seenCount) return;
+  seenCount = entries.filter(({ key }) => !key).length;
   fs.writeFileSync('marker', 'x');
 }, 50);
 if (!fs.existsSync('marker')) fs.writeFileSync('marker', 'x');`;

@@ -72,7 +72,7 @@ export const BUGS = {
     'revoked-value-cached': 'register',
   },
   chores: { 'log-compacted-in-place': 'acknowledged-writes', 'members-saved-in-place': 'recovery' },
-  purges: { 'purge-skipped-at-start': 'convergence' },
+  purges: { 'purge-skipped-at-start': 'convergence', 'purge-missed-while-down': 'convergence' },
 } as const;
 
 export type StoreName = keyof typeof BUGS;

@@ -10,6 +10,12 @@ import { broken, holds, undecided } from '../verdict.ts';
 
 export type HostState = IndexedNote<'state'>;
 
+export const REORDERED = 'they have the same lines in another order, so sort them unless that order matters';
+
+export function areReordered(states: readonly HostState[]): boolean {
+  return states.some(({ note }) => note.isReordered);
+}
+
 export function isOfStates({ events: [first] }: TraceWitness): boolean {
   return first?.kind === 'noted' && first.note.kind === 'state';
 }
@@ -23,7 +29,13 @@ export function listStateLines(witness: TraceWitness | undefined, { name }: Word
   );
 }
 
-export function checkStates(service: string, states: readonly HostState[], wording: Wording): Judgement {
+/** @param waitTicks how long the states had to become equal */
+export function checkStates(
+  service: string,
+  states: readonly HostState[],
+  wording: Wording,
+  waitTicks: number,
+): Judgement {
   const printed = states.filter(({ note }) => note.outcome !== 'failed');
   const groups = [...groupBy(printed, ({ note }) => note.hash).values()];
   const seen = `the state of ${formatCount(printed.length, 'host')}`;
@@ -36,7 +48,8 @@ export function checkStates(service: string, states: readonly HostState[], wordi
     return doubt('keeps changing without requests, and differs', printed);
   if (groups.length > 1) {
     const parts = groups.map((alike) => wording.names(alike.map(({ event }) => event.node)));
-    const why = `the hosts still have different states after the recovery time: one on ${parts.join(', another on ')}`;
+    const advice = areReordered(printed) ? REORDERED : 'if the store repairs more slowly, raise recovery';
+    const why = `the hosts still have different states after ${wording.duration(waitTicks)} without faults: one on ${parts.join(', another on ')}; ${advice}`;
     const events = printed.map(({ event }) => event);
     return { verdict: broken({ kind: `the state of ${service} differs`, why, events }), seen };
   }

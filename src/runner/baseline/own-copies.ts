@@ -1,7 +1,13 @@
 /** Finds out whether the reads and the `state` of a healthy cluster show each host's own copy. */
 
 import type { RecoveredRun } from '../../check/recovery/checkers.ts';
-import { checkStates, type HostState, quoteStates } from '../../check/recovery/states.ts';
+import {
+  areReordered,
+  checkStates,
+  type HostState,
+  quoteStates,
+  REORDERED,
+} from '../../check/recovery/states.ts';
 import { listServerHosts } from '../../sim/scenario/scenario.ts';
 import { findServer } from '../../sim/trace/event.ts';
 import { createPattern } from '../../sim/traffic/value-pattern.ts';
@@ -14,7 +20,7 @@ const FOLLOWED_KEYS = 6;
 /** A shorter text could turn up by chance in the messages between hosts. */
 const MIN_FOLLOWED_LENGTH = 10;
 
-/** Whether several hosts serve each key, but all get its value from the same one. False if the messages hide their values. */
+/** Whether several hosts serve each key, but all get its value from the same one, as far as their messages and files show. */
 export function forwardsReads({ keys }: RecoveredRun, watched: WatchedRun): boolean {
   const followed = keys
     .flatMap(({ acknowledged, reads }) => {
@@ -28,6 +34,10 @@ export function forwardsReads({ keys }: RecoveredRun, watched: WatchedRun): bool
     .slice(0, FOLLOWED_KEYS);
   const hasOneSource = ({ write, reads }: (typeof followed)[number]): boolean => {
     const trail = followWrite(watched, write);
+    const servers = listServerHosts(watched.scenario);
+    // Messages may be compressed. A replica that gets such messages shows only by its files.
+    if (!trail.some((one) => one.kind === 'sent' && servers.includes(one.host) && servers.includes(one.to)))
+      return new Set(trail.flatMap((one) => (one.kind === 'sent' ? [] : one.host))).size === 1;
     const sources = reads.flatMap(({ call, end }) =>
       listSources(watched, trail, findServer(end?.event) ?? 0, call.event.tick, end?.event.tick ?? 0),
     );
@@ -63,11 +73,12 @@ export function findStateProblem(run: RecoveredRun, watched: WatchedRun): string
     trace.states.filter((one) => !isFinal(one)),
   );
   for (const [service, states] of groupStates(watched.scenario, trace.states.filter(isFinal))) {
-    const { verdict } = checkStates(service, states, wording);
+    const { verdict } = checkStates(service, states, wording, 0);
     if (verdict.kind === 'undecided') return `even without faults, ${verdict.reason}`;
     const describe = (problem: string, advice: string): string =>
       `even without faults, the state of ${service} ${problem}${quoteStates(states, wording)}; ${advice}`;
-    if (verdict.kind === 'broken') return describe('differs', 'print only what all hosts should share');
+    if (verdict.kind === 'broken')
+      return describe('differs', areReordered(states) ? REORDERED : 'print only what all hosts should share');
     const { hash, text = '' } = states[0]?.note ?? {};
     const before = earlier.get(service)?.filter(({ note }) => note.outcome !== 'failed') ?? [];
     if (before.every(({ note }) => note.hash === hash))

@@ -43,6 +43,8 @@ export class Context {
   readonly hitHosts = new Set<number>();
   /** How often another host has acknowledged a write while the leader was away. */
   takeoverCount = 0;
+  /** Whether an action was to run while a host was down, and has not succeeded then. */
+  lacksActionInOutage = false;
   /** When each host last began to listen on its port. */
   readonly listenTicks = new Map<number, number>();
   /** When each host last started, and how many writes had been sent by then. */

@@ -42,6 +42,7 @@ interface RareHits {
   readonly kind?: RareWork['kind'];
   readonly points: readonly CrashPoint[];
   readonly unrepeated?: readonly string[];
+  readonly lacksActionInOutage?: boolean;
 }
 
 /** A store that its baseline could not start gets no faults. */
@@ -88,6 +89,7 @@ export class Interpreter implements Stage {
       ...(isContinued && { kind: work.kind }),
       points: this.crashPoints.listRarePoints(),
       unrepeated: this.crashPoints.unrepeated,
+      lacksActionInOutage: this.context.lacksActionInOutage,
     };
     return {
       scenario: withScripts({ ...scenario, acts: acts.sort((a, b) => a.at - b.at) }, undefined),

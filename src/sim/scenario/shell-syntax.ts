@@ -12,19 +12,33 @@ const SYNTAX = /[|&;<>]+|[*?`]|\[[\w!^-]+\]|\$(?:\(|\{\w+\}?|[A-Za-z_]\w*)|(?<!\
 /** Within double quotes, a name in lower case is more likely an operator of a query, such as `$set`. */
 const QUOTED_VARIABLE = /(?<!\\)\$(?:\{[A-Z_]\w*\}|[A-Z_]\w*)/;
 
-/** If the command has an operator, glob or variable that nothing expands, says so, and gives the line to write in YAML. */
+/** A verdict must not depend on what is installed, so a program is known by its name alone. */
+const PROGRAM =
+  /^(?:(?:ba|da|z)?sh|awk|cat|cmp|cp|curl|cut|diff|du|echo|env|find|grep|head|java|jq|ln|ls|md5sum|mkdir|mongosh|mv|mysql|nc|node|perl|printf|psql|python3?|rm|ruby|sed|sha\d+sum|sleep|sort|sqlite3|stat|tail|tar|touch|wc|wget|\w+(?:-cli|ctl)|\.\/[\w/-]+(?:\.sh)?|[\w/]*\/s?bin\/[\w.-]+)$/;
+
+/** Returns the program that begins a later line without indentation. Without a shell, that line only adds arguments. */
+export function findSecondCommand(command: string): string | undefined {
+  const [first, ...later] = command.trim().replace(QUOTED, '.').match(/^\S+/gm) ?? [];
+  return later.find((word) => PROGRAM.test(word) || (word === first && word !== '.'));
+}
+
+/** If the command has an operator, glob, variable or second command that nothing expands, says so, and gives the line to write in YAML. */
 export function adviseOnShell(command: string): string | undefined {
   const unquoted = removePlaceholders(command)
     .replace(QUOTED, (part) =>
       part.startsWith('"') && !SCRIPT.test(command) ? `${QUOTED_VARIABLE.exec(part) ?? ''}.` : '.',
     )
     .replace(URL, '');
-  const [syntax] = SYNTAX.exec(unquoted) ?? [];
-  if (syntax === undefined) return undefined;
+  const [[syntax], program] = [SYNTAX.exec(unquoted) ?? [], findSecondCommand(command)];
+  if ((syntax ?? program) === undefined) return undefined;
   const script = command
     .trim()
-    .replace(new RegExp(`${QUOTED.source}|(${URL.source})`, 'gs'), (part, url) => (url ? `"${url}"` : part));
+    .replace(new RegExp(`${QUOTED.source}|(${URL.source})|(\\n[ \\t]+)`, 'gs'), (part, url, indent) =>
+      url ? `"${url}"` : indent ? ' ' : part,
+    );
   const line = JSON.stringify(`sh -c '${script.replaceAll("'", `'\\''`)}'`);
+  if (syntax === undefined)
+    return `the second command, ${program}, needs a shell, so write ${line}, or indent it if it is meant as an argument`;
   return `${syntax} needs a shell, so write ${line}, or put it in single quotes if it is meant literally`;
 }
 

@@ -55,6 +55,8 @@ export interface StateNote {
   readonly text: string;
   /** The hash of the whole output. */
   readonly hash: number;
+  /** Set if the outputs of the service differ only in the order of their lines. */
+  readonly isReordered?: true;
 }
 
 /** What any system can add to the trace: free text, members, decisions and assertion results. */

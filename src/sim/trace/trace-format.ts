@@ -83,7 +83,12 @@ export const COMMON_NOTES: VariantTable<CommonNote> = {
   },
   state: {
     code: 0x6b,
-    fields: { outcome: oneOf(['steady', 'changing', 'failed']), text, hash: uint },
+    fields: {
+      outcome: oneOf(['steady', 'changing', 'failed']),
+      text,
+      hash: uint,
+      isReordered: optional(trueIfPresent),
+    },
     format: (note) => formatState(note),
   },
   preempted: {

@@ -8,14 +8,17 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 const isLeader = hostname() === 'db1';
 const [log, entries, values] = [fs.openSync('log', 'a'), [], new Map()];
-let versionCount = 0;
+let [versionCount, purgeCount] = [0, 0];
 
 function apply(entry, isReplay) {
   entries.push(entry);
   if (entry.key !== undefined) {
     values.set(entry.key, entry.value);
     versionCount += 1;
-  } else if (!(isReplay && process.env.BUG === 'purge-skipped-at-start')) versionCount = values.size;
+  } else if (!entry.isMissed) {
+    purgeCount += 1;
+    if (!(isReplay && process.env.BUG === 'purge-skipped-at-start')) versionCount = values.size;
+  }
 }
 
 function append(entry) {
@@ -32,7 +35,8 @@ const sendToLeader = (method, path, body) =>
   fetch(`http://db1:8000/${path}`, { method, body: body || undefined, signal: AbortSignal.timeout(500) });
 
 async function handle(method, path, value) {
-  if (path === 'state') return [200, `${entries.length} entries, ${versionCount} versions\n`];
+  if (path === 'state')
+    return [200, `${entries.length} entries, ${versionCount} versions, ${purgeCount} purges\n`];
   if (!isLeader)
     return sendToLeader(method, path, value).then(async (reply) => [reply.status, await reply.text()]);
   if (path.startsWith('log/')) return [200, JSON.stringify(entries.slice(Number(path.slice(4))))];
@@ -48,10 +52,11 @@ createServer(async (request, response) => {
   response.writeHead(status).end(body);
 }).listen(8000);
 
-while (!isLeader) {
+for (let isCatchingUp = true; !isLeader; isCatchingUp = false) {
   const news = await sendToLeader('GET', `log/${entries.length}`)
     .then((reply) => reply.json())
     .catch(() => []);
-  for (const entry of news) append(entry);
+  const isMissed = isCatchingUp && process.env.BUG === 'purge-missed-while-down';
+  for (const entry of news) append(isMissed ? { ...entry, isMissed } : entry);
   await sleep(300);
 }

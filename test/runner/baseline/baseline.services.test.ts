@@ -293,3 +293,20 @@ for (const [deed, read, forwardsReads] of [
     const { scenario, unmet } = await runHooked(t, hook, { hosts: 3, workload: 'once: 1/2' });
     t.deepEqual([unmet, scenario.baseline?.forwardsReads], ['', forwardsReads]);
   });
+
+for (const [files, writer, forwardsReads] of [
+  ['one host writes', "me === 'db1'", true],
+  ['all hosts write', 'true', false],
+] as const)
+  test(`if no message shows the values and ${files} them, the baseline tells whether one host supplies them`, async (t) => {
+    const hook = `const flip = (text) => [...text].reverse().join('');
+      const isCopy = key.startsWith('/copy'), value = isCopy ? flip(body) : body;
+      if (isWrite) {
+        values.set(key.replace('/copy', ''), value);
+        if (${writer}) fs.appendFileSync('log', value);
+        if (!isCopy) await fetch('http://' + (me === 'db1' ? 'db2' : 'db1') + '/copy' + key, { method: 'PUT', body: flip(body) });
+        return send(200);
+      }`;
+    const { scenario, unmet } = await runHooked(t, hook);
+    t.deepEqual([unmet, scenario.baseline?.forwardsReads], ['', forwardsReads]);
+  });

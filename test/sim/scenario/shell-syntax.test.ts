@@ -48,3 +48,23 @@ test('a value is quoted in the suggested line, also behind a launcher', (t) => {
   for (const launcher of ['', 'env A=1 '])
     t.is(fillCommandWords(launcher + suggest('echo {value} | put'), request).at(-1), "echo 'a; $b' | put");
 });
+
+test('a later line that begins with a program needs a shell, unless it is indented or quoted', (t) => {
+  for (const command of [
+    'tail -n 1 log\nwc -l log',
+    'kvtool a\nkvtool b\n',
+    'ls\n./count',
+    'ls\netcdctl get k',
+  ])
+    t.deepEqual(splitCommand(suggest(command)), ['sh', '-c', command.trim()]);
+  t.is(suggest('curl -sf\n  localhost\nls'), "sh -c 'curl -sf localhost\nls'");
+  for (const command of [
+    'redis-cli\ndbsize',
+    'curl\nlocalhost/a',
+    'env\n  ls',
+    'env \\\nls',
+    "sh -c 'ls\nls'",
+    'node\n./a.js',
+  ])
+    t.is(adviseOnShell(command), undefined, command);
+});

@@ -30,7 +30,9 @@ export function groupByCause<Failure extends JudgedFailure>(
 ): readonly CauseGroup<Failure>[] {
   const ids = all.flatMap(({ diagnosis }) => diagnosis?.id ?? []);
   const identify = ({ diagnosis, key }: Failure): string =>
-    ids.find((id) => id === diagnosis?.belongsTo) ?? diagnosis?.id ?? key;
+    [diagnosis?.belongsTo ?? [], diagnosis?.parts ?? []].flat().find((id) => ids.includes(id)) ??
+    diagnosis?.id ??
+    key;
   const classify = (failure: Failure): CauseKind => {
     if (neverServed && failure.diagnosis?.isUnready) return 'obstacle';
     if (failure.expected || failure.diagnosis?.id === 'memory') return 'limit';

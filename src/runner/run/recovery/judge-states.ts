@@ -5,7 +5,9 @@ import type { HostState } from '../../../check/recovery/states.ts';
 import { checkStates } from '../../../check/recovery/states.ts';
 import type { Judgement } from '../../../check/trace/witness.ts';
 import { undecided } from '../../../check/verdict.ts';
+import { DEFAULT_RECOVERY_TICKS } from '../../../sim/scenario/rounds/failover.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { findSecondCommand } from '../../../sim/scenario/shell-syntax.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import { createWording } from '../create-wording.ts';
 
@@ -26,10 +28,21 @@ export function addStates(reads: Judgement, { trace, began }: RecoveredRun, scen
   const states =
     problem === undefined
       ? [...groupStates(scenario, final)].map(([service, own]) =>
-          checkStates(service, own, createWording(scenario)),
+          checkStates(
+            service,
+            own,
+            createWording(scenario),
+            scenario.recoveryTicks ?? DEFAULT_RECOVERY_TICKS,
+          ),
         )
       : [{ verdict: undecided(problem), seen: problem }];
-  const all = [reads, ...states];
+  // Only the first command has run, so equal outputs say too little.
+  const unread = scenario.hosts.flatMap(({ process }) => {
+    const program = findSecondCommand(process?.state ?? '');
+    const seen = `the state of ${process?.service} has a second command, ${program}, which does not run without a shell`;
+    return program === undefined ? [] : { verdict: undecided(seen), seen };
+  });
+  const all = [reads, ...unread, ...states];
   const [failure, ...others] = all.filter(({ verdict }) => verdict.kind === 'broken');
   if (failure !== undefined) return { ...failure, others };
   const open = all.find(({ verdict }) => verdict.kind === 'undecided');

@@ -1,5 +1,6 @@
 /** Names the cause of a failure, as far as its run shows it. A diagnosis groups and words failures, and decides no cell. */
 
+import { joinWithAnd } from '../../../base/lib/words.ts';
 import { listStateLines } from '../../../check/recovery/states.ts';
 import { TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { TraceWitness } from '../../../check/trace/witness.ts';
@@ -81,6 +82,22 @@ export function diagnose({ checker, key, run }: RecordedFailure, seeksCures = fa
     cures: cures.map(({ text }) => text),
     belongsTo: findWiderCause(checker, witness, facts),
     errors: witness.cause?.length || id === 'memory' ? [] : quoteErrors(run, witness, faults),
+    ...(id === 'convergence:state' && nameActions(run, id)),
+  };
+}
+
+/** Each action may have a bug of its own that makes states differ, unless they differ without any action too. */
+function nameActions({ events }: Observation, id: CauseId): Partial<Diagnosis> | undefined {
+  const begun = events.flatMap((one) =>
+    one.kind === 'noted' && one.note.kind === 'action' && one.note.phase === 'began' ? one.note.name : [],
+  );
+  const names = [...new Set(begun)].sort();
+  if (names.length === 0) return undefined;
+  return {
+    id: `${id}:${names}`,
+    summary: `${SUMMARIES[id]} after the action${names.length > 1 ? 's' : ''} ${joinWithAnd(names)}`,
+    belongsTo: id,
+    ...(names.length > 1 && { parts: names.map((name) => `${id}:${name}`) }),
   };
 }
 

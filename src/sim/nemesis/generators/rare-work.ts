@@ -1,20 +1,22 @@
 /**
  * Crashes around work that no load brings about: an operator's action, or a slow timer. The first run for an action lists
- * its points, and then ends one host. Each later run brings the work about again for each crash.
+ * its points, repeats it while a peer is down, and then restarts both hosts. Each later run brings the work about again
+ * for each crash.
  */
 
 import { must } from '../../../base/lib/assert.ts';
 import { rotate } from '../../../base/lib/order.ts';
 import { RECOVERY_FAILOVERS, type RoundLimits } from '../../scenario/rounds/limits.ts';
 import type { CrashPoint, RareWork, Round, Step } from '../../scenario/rounds/scripts.ts';
-import type { RareEvent } from '../../trace/event.ts';
-import type { Ticks } from '../context.ts';
+import type { Context, Ticks } from '../context.ts';
 import type { Plan, Stage } from '../generator.ts';
 import { createRanking } from '../next-crash.ts';
 import { listOpenForms } from '../tried-points.ts';
 import { PointCrasher } from './point-crasher.ts';
 
 const WRITES_BEFORE_WORK = 16;
+/** The others get this long to elect a leader, before an action runs without a host. */
+const AWAY_FAILOVERS = 2;
 /** A run has time for so many crashes at points, and waits for them for about this long in all. */
 const [MAX_CRASHES, MAX_WAIT_TICKS] = [12, 1_800_000];
 
@@ -27,8 +29,15 @@ function findLongestWait(points: readonly CrashPoint[]): number {
   return Math.max(...points.map(({ waitTicks = 0 }) => waitTicks));
 }
 
-function isFailedAction(event: RareEvent): boolean {
-  return event.kind === 'noted' && event.note.kind === 'action' && event.note.phase === 'failed';
+function hasActionEnded({ events }: Context, phase: 'succeeded' | 'failed'): boolean {
+  return events.some(
+    (event) => event.kind === 'noted' && event.note.kind === 'action' && event.note.phase === phase,
+  );
+}
+
+/** Returns the other members of a host's service, unless that is spared. */
+function listPeers(host: number, { groups }: RoundLimits): readonly number[] {
+  return groups.find(({ members }) => members.includes(host))?.members.filter((peer) => peer !== host) ?? [];
 }
 
 export function planRareWork({ kind, action, ticks }: RareWork, { limits, crashPoints = [] }: Plan): Step {
@@ -45,13 +54,16 @@ export function planRareWork({ kind, action, ticks }: RareWork, { limits, crashP
   );
   const restFailovers = (waits.length + 2) * (keepsMajority ? RECOVERY_FAILOVERS + 1 : 1.5);
   const isListing = action !== undefined && crashPoints.length === 0;
+  const hasOutage = isListing && listPeers(action.host, limits).length > 0;
+  const outageFailovers = AWAY_FAILOVERS + (keepsMajority ? 2 : 1) * (RECOVERY_FAILOVERS + 1);
+  const workTicks = (hasOutage ? 4 : isListing ? 2 : 1) * extendWait(ticks, limits);
   const victim = action && exposed.includes(action.host) ? action.host : 'leader';
   return {
     kind,
     target: isListing || keepsMajority ? victim : 'all',
     form: 'plain',
     play: 'rare-work',
-    failovers: ((isListing ? 2 : 1) * extendWait(ticks, limits) + waitTicks) / failoverTicks + restFailovers,
+    failovers: (workTicks + waitTicks) / failoverTicks + restFailovers + (hasOutage ? outageFailovers : 0),
     isSlow: true,
   };
 }
@@ -86,7 +98,14 @@ class RareWorkSearch {
     // Another action could repair what the restart has spoiled, so none follows.
     if (!crashPoints.isContinued && this.#work.action) {
       yield* this.#workWhole();
-      return restart(context.stepTicks, this.#round.target === 'leader' ? hosts : [this.#host]);
+      const workers = this.#round.target === 'leader' ? hosts : [this.#host];
+      const peers = yield* this.#workWithoutPeer();
+      // The action may have repaired what the peer had replayed at its first start, so it restarts too.
+      for (const victims of context.limits.keepsMajority ? [workers, peers] : [[...workers, ...peers]]) {
+        yield* context.wait(lastTick, () => nemesis.permit(this.#round, victims).length === victims.length);
+        restart(context.stepTicks, victims);
+      }
+      return;
     }
     // These writes may go to a file whose new name is not synced.
     yield* this.#write();
@@ -100,9 +119,8 @@ class RareWorkSearch {
     const { context, crashPoints, lastTick } = this.#crasher.stage;
     yield* this.#write();
     const [known, startTick] = [new Set(crashPoints.points.keys()), context.tick];
-    const { groups } = context.limits;
-    const peers = groups.find(({ members }) => members.includes(this.#host))?.members ?? [this.#host];
-    const hasFailed = (): boolean => context.events.some(isFailedAction);
+    const peers = [this.#host, ...listPeers(this.#host, context.limits)].sort((a, b) => a - b);
+    const hasFailed = (): boolean => hasActionEnded(context, 'failed');
     // Only a leader may accept the action, and each seed may elect another.
     for (const host of rotate(peers, peers.indexOf(this.#host))) {
       const until = Math.min(lastTick, context.tick + extendWait(this.#work.ticks, context.limits));
@@ -119,6 +137,34 @@ class RareWorkSearch {
     }
     for (const [name, { firstTick }] of crashPoints.isContinued ? [] : crashPoints.passes)
       if (!known.has(name)) must(crashPoints.points.get(name), 'a point').waitTicks = firstTick - startTick;
+  }
+
+  /** Runs the action while a peer is down, and lets that peer catch up. Returns the peer, if one may fail. */
+  *#workWithoutPeer(): Ticks<readonly number[]> {
+    const { context, nemesis, lastTick } = this.#crasher.stage;
+    const { limits } = context;
+    const others = listPeers(this.#host, limits);
+    if (others.length === 0) return [];
+    // Without its leader, a store that elects no other could not do the action at all.
+    const leader = context.findLeader([this.#host, ...others]);
+    const peer = others.findLast((host) => host !== leader) ?? leader;
+    const startTick = context.tick + AWAY_FAILOVERS * limits.failoverTicks;
+    const backTick = startTick + 2 * extendWait(this.#work.ticks, limits);
+    context.lacksActionInOutage = true;
+    if (!nemesis.inject({ kind: this.#round.kind, loses: 'all' }, [peer], backTick)) return [];
+    yield* context.wait(startTick);
+    for (const host of [this.#host, ...others.filter((other) => other !== peer)]) {
+      this.#startAction(host);
+      yield;
+      yield* context.wait(
+        backTick - 1,
+        () => hasActionEnded(context, 'succeeded') || hasActionEnded(context, 'failed'),
+      );
+      context.lacksActionInOutage = !hasActionEnded(context, 'succeeded');
+      if (!hasActionEnded(context, 'failed')) break;
+    }
+    yield* context.wait(Math.min(lastTick, backTick + RECOVERY_FAILOVERS * limits.failoverTicks + 1));
+    return [peer];
   }
 
   *#tryPoints(): Ticks {

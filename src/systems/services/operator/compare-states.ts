@@ -65,13 +65,20 @@ export function* compareStates(
       const text = one.hasFailed
         ? maskText(one.text)
         : quoteDifference(masked[index]?.text ?? '', listPeerTexts(masked, one));
-      return [one.host, { kind: 'state', outcome, text, hash: hashText(one.text, 0) >>> 0 }];
+      const note = { kind: 'state', outcome, text, hash: hashText(one.text, 0) >>> 0 } as const;
+      return [one.host, differInOrder(listPeerTexts(samples, one)) ? { ...note, isReordered: true } : note];
     }),
   );
 }
 
 function listPeerTexts(samples: readonly Sample[], { service }: Sample): readonly string[] {
   return samples.flatMap((one) => (one.service === service && !one.hasFailed ? one.text : []));
+}
+
+function differInOrder(texts: readonly string[]): boolean {
+  return (
+    new Set(texts).size > 1 && new Set(texts.map((text) => text.split('\n').sort().join('\n'))).size === 1
+  );
 }
 
 /** Cuts a long text down to the first place at which the texts differ. */

@@ -131,3 +131,12 @@ test('a run around rare work that the tracer cannot finish is not repeated', asy
     t.deepEqual([count, verdict], [1, 'undecided'], name);
   }
 });
+
+test('an action that fails while a host is down leaves its cells decided, and gets a remark', async (t) => {
+  const results = {
+    'action-compact': mockRow([], () => ({ rare: { points: [], lacksActionInOutage: true } })),
+  };
+  const { verdict, remarks } = await gradeAction('faults: [kill]', { results });
+  t.is(verdict, 'passed');
+  t.regex(remarks.join(), /the action compact did not succeed while another host was down/);
+});

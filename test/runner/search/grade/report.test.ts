@@ -127,3 +127,25 @@ test('a service that never becomes ready is an obstacle, and still fails the gra
   t.is(verdict, 'failed');
   t.true(formatGradeReport(report, '', PLAIN).includes('  Obstacles to the test:'));
 });
+
+test('states that differ after two actions are two causes, unless they also differ without one', async (t) => {
+  const differ = (id, more) => ({
+    failures: [{ ...failure('convergence'), diagnosis: { id, summary: id, ...more } }],
+  });
+  const results = {
+    'action-a': differ('state:a', { belongsTo: 'state' }),
+    'action-b': differ('state:b', { belongsTo: 'state' }),
+    'own-rounds': differ('state:a,b', { belongsTo: 'state', parts: ['state:a', 'state:b'] }),
+  };
+  const list = async (more) =>
+    (await grade({ ...results, ...more }, { service: 'hosts: 3, actions: { a: a, b: b }' })).failures.map(
+      ({ causeNumber }) => causeNumber,
+    );
+  t.deepEqual(
+    [await list({}), await list({ kill: differ('state') })],
+    [
+      [1, 2, 1],
+      [1, 1, 1, 1],
+    ],
+  );
+});

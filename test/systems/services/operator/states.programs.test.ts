@@ -36,7 +36,10 @@ testWith(
   'states that differ fail the run, and its saved form, at their first difference',
   async (t) => {
     const { unmet, scenario, digest } = await runCluster(t, format(DUMP, STRAY), FILES);
-    t.regex(unmet, /^convergence broken: the hosts still have different states.*one on db1, another on db2$/);
+    t.regex(
+      unmet,
+      /^convergence broken: the hosts still have different states after 3000 ms .*one on db1, another on db2; .* raise recovery$/,
+    );
     const saved = loadCluster(t, formatScenario(scenario), FILES);
     const outcome = await runInMacrotask(() => runSeed({ kind: 'scenario', build: saved.build }, 1));
     t.like(outcome, { failures: ['convergence: the state of db differs'], digest });
@@ -57,6 +60,10 @@ testWith(['redis-server'], 'the state of a host that has left is not compared', 
 for (const [state, reason, hosts] of [
   ['redis-cli -e nonsense', /could not be read: db1 fails to run redis-cli -e nonsense: .*unknown command/],
   [`echo \${host}`, /differs: db1 has the state "db1"; db2 has the state "db2"/],
+  [
+    `sh -c 'seq 3 | rev | sort -n $([ \${index} = 1 ] || echo -r)'`,
+    /differs: .* same lines in another order/,
+  ],
   ['echo', /is empty on all hosts/],
   ['redis-cli ping', /was not seen to change: db1 has the state "PONG"/],
   ['redis-cli -h db1 dbsize', /db2 fails .* it asks another host/],
@@ -68,6 +75,15 @@ for (const [state, reason, hosts] of [
     t.regex(unmet, /^convergence undecided: even without faults, the state of db .*$/);
     t.regex(unmet, reason);
   });
+
+testWith(['redis-server'], 'a state with a command on each line is undecided', async (t) => {
+  const { unmet } = await runCluster(
+    t,
+    format(`"sh -c 'redis-cli dbsize'\\nsh -c 'redis-cli --scan'"`),
+    FILES,
+  );
+  t.regex(unmet, /^convergence undecided: the state of db has a second command, sh,/);
+});
 
 const COUNTS = "if (key === '/state') return send(200, ";
 const runNode = (t, hook: string) =>
