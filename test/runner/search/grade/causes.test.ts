@@ -87,9 +87,11 @@ test.serial(
       ...first,
       situation: 'a host is paused',
       row: 'pause',
+      file: 'out/grade/a/pause-3.yaml',
       key: 'x',
       diagnosis: { id: 'x', summary: 'other' },
     };
+    write(other.file, readFileSync(join(folder, first.file), 'utf8').replace('row: crash-all', 'row: pause'));
     stores[0].failures.push(other);
     write(path, JSON.stringify({ stores }));
     t.regex(
@@ -132,7 +134,7 @@ test.serial(
     const said = await grade('--rows no-fault,kill-all,crash-all,own-rounds');
     t.regex(
       said,
-      /Limits of the design: \(1\) the data is only in memory.* are killed \(1\); all hosts lose power.* was acknowledged by db1.* status 1/,
+      /Limits of the design: \(1\) the data is only in memory.* are killed; all hosts lose power.* was acknowledged by db1.* status 1/,
     );
     t.notRegex(said, /Bugs|begin with/);
     const { file } = readTable().failures.find(({ situation }) => situation === 'all hosts lose power');
