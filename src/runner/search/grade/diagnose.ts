@@ -29,6 +29,8 @@ import { type Diagnosis, findRow, type RecordedFailure } from './run-failure.ts'
 const POWER_LOSSES: readonly CauseId[] = ['unsynced', 'partly-synced', 'file-lost', 'change-lost'];
 const MAX_STEPS = 5;
 const MAX_OTHER_FAULTS = 3;
+/** States have no trail, so their report needs all steps of an action's run: three actions, an outage and two restarts. */
+const MAX_STATE_FAULTS = 6;
 const QUOTED_LINES = 4;
 /** So many events take a few seconds. With fewer runs, a proof is seldom complete. */
 const [MAX_RERUN_EVENTS, MIN_RERUNS, MAX_RERUNS] = [60_000, 3, 8];
@@ -62,7 +64,12 @@ export function diagnose({ checker, key, run }: RecordedFailure, seeksCures = fa
   // The text of a lost write already has its last read, and the last step of a disagreement is its decisive one.
   const steps = isLoss || miss ? strong.slice(0, -1) : strong;
   const isAcknowledged = (disagreement?.write.outcome ?? 'ok') === 'ok';
-  const faultSteps = chooseFaults(run, story, cures[0]?.tick);
+  const faultSteps = chooseFaults(
+    run,
+    story,
+    cures[0]?.tick,
+    seen.isOfStates ? MAX_STATE_FAULTS : MAX_OTHER_FAULTS,
+  );
   const powerTicks = run.disks.flatMap((one) =>
     one.kind === 'power-failure' && one.dropped.length > 0 ? one.tick : [],
   );
@@ -106,13 +113,14 @@ function chooseFaults(
   run: Observation,
   story: readonly StoryLine[],
   cureTick: number | undefined,
+  maxOthers: number,
 ): readonly Pick<StoryLine, 'tick' | 'text'>[] {
   const all = story.filter(({ isFault, tick }) => isFault && tick !== cureTick);
   const cured = joinPeriods(listPeriods(run))
     .filter(({ condition, from }) => condition === 'crashed' && from.tick === cureTick)
     .map((period) => tellFault(run, period, 0));
   const main = [...all.filter(({ weight }) => weight === 'strong'), ...cured];
-  return main.length > 0 ? main.sort((a, b) => a.tick - b.tick) : all.slice(0, MAX_OTHER_FAULTS);
+  return main.length > 0 ? main.sort((a, b) => a.tick - b.tick) : all.slice(0, maxOthers);
 }
 
 /** Whether a few reruns could prove a lost change. The trail of an unsynced write shows by itself which loss matters. */
