@@ -89,15 +89,12 @@ test('an explanation includes the crash of a replica that lost the value, althou
   t.regex(stdout, /tick 12 .*'v' ok\n.*tick 20 {2}n1 crashes\n.*tick 25 {2}n1 starts\n.*tick 30 .*read k/);
 });
 
-test('a sweep runs a custom protocol in its worker processes, but not on other machines', async (t) => {
+test('a sweep runs a custom protocol in its worker processes', async (t) => {
   const folder = files(temporaryFolder(t));
   const swept = await follow(['sweep', 'own.yaml', '--seeds', '1..6', '--no-shrink', '--json'], folder);
   t.is(swept.status, 1, swept.stderr);
   const { testcases } = JSON.parse(swept.stdout) as { testcases: { runs: number; crashed: number }[] };
   t.like(testcases[0], { runs: 6, crashed: 0 });
-  const sent = await follow(['sweep', 'own.yaml', '--queue', 'redis://127.0.0.1:1'], folder);
-  t.is(sent.status, 64);
-  t.regex(sent.stderr, /own\.yaml has a custom protocol, which cannot run on other machines/);
 });
 
 test('a run that ends with an error of its protocol is shrunk to one with the same error', async (t) => {

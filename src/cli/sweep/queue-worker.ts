@@ -1,6 +1,6 @@
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { badInput } from '../../base/os/user-error.ts';
-import { createSearchServer } from '../../runner/drive/queue/serve-search.ts';
+import { createSearchServer, createSweepOpener } from '../../runner/drive/queue/serve-search.ts';
 import { identifyBuild } from '../../runner/search/sweep/build.ts';
 import { OtherBuildError, runQueueWorker } from '../../runner/search/sweep/queue/queue-worker.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';
@@ -28,10 +28,11 @@ export async function runWorkerCommand({ queueUrl, workers, leaseMs }: WorkerFla
   process.once('SIGTERM', abort);
   try {
     const options = { build, processes: workers, leaseMs, stop: abortController.signal };
+    const log = (text: string): void => err.line(sanitize(text));
     await runQueueWorker(broker, {
       ...options,
-      onIdle: createSearchServer(broker, options, (text) => err.line(sanitize(text))),
-      onSweep: ({ name, id }) => err.line(`sweep ${name} (${id})`),
+      onIdle: createSearchServer(broker, options, log),
+      openSweep: createSweepOpener(broker, leaseMs, log),
     });
   } catch (error) {
     if (error instanceof OtherBuildError) throw badInput(`${error.message}; ${error.advice}`);

@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
-import { relative } from 'node:path';
 import { Budget } from '../../base/os/budget.ts';
-import { badUsage } from '../../base/os/user-error.ts';
-import { hashProject, type QueuedSearch } from '../../runner/drive/queue/channel.ts';
+import type { QueuedSearch } from '../../runner/drive/queue/channel.ts';
+import { hashProject } from '../../runner/drive/queue/project-files.ts';
+import { toProjectPath } from '../../runner/drive/queue/queued-testcases.ts';
 import { RemoteWorkers } from '../../runner/drive/queue/remote-workers.ts';
 import type { SearchSettings } from '../../runner/drive/settings.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
@@ -22,8 +22,7 @@ export async function withQueue<Result>(
   run: (settings: SearchSettings) => Promise<Result>,
 ): Promise<Result> {
   if (queue === undefined) return run(settings);
-  const file = relative('', testcase.file);
-  if (file.startsWith('../')) throw badUsage('with --queue, start the search in the folder of its project');
+  const file = toProjectPath(testcase.file);
   const broker = await connectToRedis(checkQueueUrl(queue));
   const id = `search-${Date.now()}-${randomBytes(3).toString('hex')}`;
   const queued = {
@@ -32,7 +31,7 @@ export async function withQueue<Result>(
     file,
     seed,
     measuresCoverage: measuresCoverage(),
-    hash: hashProject(file),
+    hashes: hashProject(testcase),
     build: identifyBuild([testcase.build(seed)]),
   };
   const budget = new Budget(settings.timeLimitMs, settings.signal);

@@ -2,8 +2,10 @@ import { closeSync, existsSync, openSync } from 'node:fs';
 import { join } from 'node:path';
 import { EXIT, EXIT_BY_VERDICT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
-import { badInput, badUsage } from '../../base/os/user-error.ts';
+import { badInput } from '../../base/os/user-error.ts';
 import { measureBaselines } from '../../runner/drive/measure-baselines.ts';
+import { listen, type ProcessReport } from '../../runner/drive/queue/channel.ts';
+import { toQueuedTestcase } from '../../runner/drive/queue/queued-testcases.ts';
 import { type SweepOutcome, sweepAndShrink } from '../../runner/drive/sweep-and-shrink.ts';
 import { SweepReporter } from '../../runner/drive/sweep-report.ts';
 import { formatExplainHint, formatOwnNodeFlags } from '../../runner/open/run-command.ts';
@@ -26,6 +28,7 @@ import {
   drainAndDeleteQueue,
   readQueueName,
 } from '../../runner/search/sweep/queue/executor.ts';
+import type { QueuedTestcase } from '../../runner/search/sweep/queue/sweep-registry.ts';
 import {
   createHeader,
   openJournal,
@@ -92,6 +95,8 @@ export async function sweepTestcases(flags: SweepFlags, defaults: SweepDefaults)
     const texts = [...gaps, ...recommendRounds(scenario)];
     return texts.map((text) => (testcases.length === 1 ? text : `${name}: ${text}`));
   });
+  if (flags.coverage && flags.queueUrl)
+    notes.push('code coverage leaves out the runs on the workers of --queue');
   if (flags.coverage && flags.resume) notes.push('code coverage leaves out the runs before --resume');
   if (flags.resume && flags.protocol !== undefined && isStartScript(flags.protocol))
     err.line(
@@ -117,6 +122,7 @@ export async function sweepTestcases(flags: SweepFlags, defaults: SweepDefaults)
 
 interface PreparedSweep {
   readonly testcases: readonly Testcase[];
+  readonly queued: readonly QueuedTestcase[];
   readonly header: JournalHeader;
   readonly resumedJournal: StoredJournal | undefined;
   readonly folder: string;
@@ -133,12 +139,9 @@ async function prepareSweep(flags: SweepFlags, { settings }: SearchConsole): Pro
   const folder = join(flags.outFolder, 'sweep', formatSweepName(paths));
   const reporter = new SweepReporter(testcases, folder, settings);
   const resumedJournal = flags.resume ? readJournalToResume(folder) : undefined;
-  // The code of a custom protocol is not sent to other machines.
-  const customTestcase = testcases.find(({ source }) => source.program !== undefined);
-  if (queueUrl !== undefined && customTestcase !== undefined)
-    throw badUsage(
-      `${customTestcase.file} has a custom protocol, which cannot run on other machines; sweep it without --queue`,
-    );
+  // With a queue, no worker takes over the process that has measured the baseline.
+  if (queueUrl !== undefined) predecessor?.child.kill('SIGKILL');
+  const queued = queueUrl === undefined ? [] : testcases.map(toQueuedTestcase);
   const localHeader = createHeader(flags, testcases, resumedJournal);
   if (resumedJournal === undefined)
     await withIoErrorMessage(folder, () => requireNoInterruptedSweep(folder, localHeader));
@@ -146,7 +149,7 @@ async function prepareSweep(flags: SweepFlags, { settings }: SearchConsole): Pro
   const broker = queueUrl === undefined ? undefined : await connectToRedis(queueUrl);
   // Check that the JUnit file is writable. Mode 'a' keeps its content.
   if (junit !== undefined) await withIoErrorMessage(junit, () => closeSync(openSync(junit, 'a')));
-  return { testcases, header, resumedJournal, folder, broker, reporter, predecessor };
+  return { testcases, queued, header, resumedJournal, folder, broker, reporter, predecessor };
 }
 
 /**
@@ -160,7 +163,8 @@ async function runSweep(
 ): Promise<SweepOutcome> {
   const { testcases, header, resumedJournal, folder, broker, reporter, predecessor } = prepared;
   // What only the runs need is released before shrinking starts, or after an error; each of them once.
-  const cleanups = [() => terminal.release(), () => broker?.close()];
+  const ending = new AbortController();
+  const cleanups = [() => terminal.release(), () => ending.abort(), () => broker?.close()];
   const release = (): void => {
     for (const cleanUp of cleanups.splice(0)) cleanUp();
   };
@@ -184,7 +188,7 @@ async function runSweep(
       target:
         broker === undefined
           ? { kind: 'workers', size: flags.workers, timeoutMs: flags.runTimeoutMs, predecessor }
-          : { kind: 'queue', executor: startQueueExecutor(flags, prepared, broker) },
+          : { kind: 'queue', executor: startQueueExecutor(flags, prepared, broker, ending.signal) },
       signal: terminal.settings.signal,
       onProgress: (state) => reporter.addProgress(state),
       onFinding: (soFar) => {
@@ -233,16 +237,22 @@ function printMissedPoints({ testcases }: SweepSummary, loaded: readonly Testcas
 /** Prints the command that starts a worker, and returns an executor that submits batches to the queue. */
 function startQueueExecutor(
   flags: SweepFlags,
-  { testcases, header, reporter }: PreparedSweep,
+  { testcases, queued, header, reporter }: PreparedSweep,
   broker: Broker,
+  ending: AbortSignal,
 ): Executor {
   err.line(`workers: ${formatWorkerCommand(flags)}`);
+  listen<ProcessReport>(broker, `${header.queue}`, ending, ({ process: name, refusal }) => {
+    err.clearProgress();
+    err.line(sanitize(`${name} takes no part: ${refusal}`));
+    // The sweep itself reports a Redis that fails.
+  }).catch(() => {});
   const { runTimeoutMs } = flags;
   const build = identifyBuild(testcases.map((testcase) => testcase.build(header.seeds.from)));
   return createQueueExecutor(
     broker,
     header,
-    { name: formatSweepName(flags.paths), runTimeoutMs, build },
+    { name: formatSweepName(flags.paths), runTimeoutMs, build, testcases: queued },
     (count) => {
       reporter.workerCount = count;
     },

@@ -1,10 +1,7 @@
-import { spawnSync } from 'node:child_process';
-import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
 import type { CodeFacts } from '../../../systems/native/code-coverage/collector.ts';
 import type { TaskReply } from '../../search/pool/serve-tasks.ts';
 import type { Broker } from '../../search/sweep/queue/broker.ts';
-import type { Build } from '../../search/sweep/queue/sweep-registry.ts';
+import type { Build, FileHash } from '../../search/sweep/queue/sweep-registry.ts';
 import type { SearchName } from '../task-workers.ts';
 
 export interface QueuedSearch {
@@ -13,7 +10,7 @@ export interface QueuedSearch {
   readonly build: Build;
   /** The scenario's path from the working directory, and the result of `hashProject`. */
   readonly file: string;
-  readonly hash: string;
+  readonly hashes: readonly FileHash[];
   readonly seed: number;
   readonly measuresCoverage?: boolean;
 }
@@ -37,19 +34,6 @@ export interface ProcessReport {
 export const BEAT_MS = 500;
 /** A search may be busy writing a page for some seconds. */
 const EXPIRY_SECONDS = 30;
-
-/** Covers the scenario and, in a Git repository, the commit and the changes to its files. A worker with older code would pass. */
-export function hashProject(file: string): string {
-  const askGit = (...words: readonly string[]): Buffer | string => {
-    const { status, stdout } = spawnSync('git', words, { maxBuffer: Infinity });
-    return status === 0 ? stdout : '';
-  };
-  return createHash('sha256')
-    .update(readFileSync(file))
-    .update(askGit('rev-parse', 'HEAD'))
-    .update(askGit('diff-index', '--patch', '--full-index', 'HEAD'))
-    .digest('hex');
-}
 
 export async function announce(broker: Broker, search: QueuedSearch): Promise<void> {
   const all = broker.formatKey('searches');

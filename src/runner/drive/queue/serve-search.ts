@@ -1,16 +1,13 @@
 import { setMaxListeners } from 'node:events';
 import { hostname } from 'node:os';
-import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { EXIT } from '../../../base/os/exit-status.ts';
-import { unlessSystemError } from '../../../base/os/system-error.ts';
 import { UserError } from '../../../base/os/user-error.ts';
 import {
   clearCodeFacts,
   setMeasuresCoverage,
   takeCodeNews,
 } from '../../../systems/native/code-coverage/collector.ts';
-import { isWithin } from '../../../systems/native/project.ts';
 import type { TaskReply } from '../../search/pool/serve-tasks.ts';
 import { createPool } from '../../search/pool/worker-pool.ts';
 import type { Broker } from '../../search/sweep/queue/broker.ts';
@@ -19,7 +16,6 @@ import { describeMismatch } from '../../search/sweep/queue/sweep-registry.ts';
 import type { TrialJob } from '../task-workers.ts';
 import {
   BEAT_MS,
-  hashProject,
   listen,
   listSearches,
   type NumberedTask,
@@ -27,6 +23,9 @@ import {
   post,
   type QueuedSearch,
 } from './channel.ts';
+import { openQueuedTestcase } from './queued-testcases.ts';
+
+const MACHINE = `${hostname()}/${process.pid}`;
 
 type Options = Pick<QueueWorkerOptions, 'build' | 'processes' | 'leaseMs' | 'stop'>;
 
@@ -36,30 +35,42 @@ export function createSearchServer(
   options: Options,
   log: (text: string) => void,
 ): () => Promise<void> {
-  const machine = `${hostname()}/${process.pid}`;
   const refused = new Set<string>();
   return async () => {
     const search = (await listSearches(broker)).find(({ id }) => !refused.has(id));
     if (search === undefined) return;
     const refusal = describeMismatch(search.build, options.build) ?? checkScenario(search);
     log(`${search.search} ${search.file} (${search.id})${refusal === undefined ? '' : `: ${refusal}`}`);
-    if (refusal === undefined) return serve(broker, search, machine, options);
+    if (refusal === undefined) return serve(broker, search, options);
     refused.add(search.id);
-    post(broker, search.id, { process: machine, leaseMs: options.leaseMs, refusal });
+    post(broker, search.id, { process: MACHINE, leaseMs: options.leaseMs, refusal });
   };
 }
 
-function checkScenario({ file, hash }: QueuedSearch): string | undefined {
-  if (!isWithin(resolve(file), resolve())) return `${file} is outside of the worker's folder`;
-  const ownHash = unlessSystemError(() => hashProject(file));
-  if (ownHash === undefined) return `it cannot read ${file}; start the worker in a copy of the project`;
-  return ownHash === hash ? undefined : `its ${file} is another one, or its code; check out the same commit`;
+function checkScenario({ file, hashes }: QueuedSearch): string | undefined {
+  const opened = openQueuedTestcase({ file, hashes });
+  return typeof opened === 'string' ? opened : undefined;
+}
+
+/** Returns a function that loads the testcases of a sweep, or tells the sweep why this machine stays out. */
+export function createSweepOpener(
+  broker: Broker,
+  leaseMs: number,
+  log: (text: string) => void,
+): QueueWorkerOptions['openSweep'] {
+  return ({ id, name, testcases }) => {
+    const opened = testcases.map(openQueuedTestcase);
+    const refusal = opened.find((one) => typeof one === 'string');
+    log(`sweep ${name} (${id})${refusal === undefined ? '' : `: ${refusal}`}`);
+    if (refusal === undefined) return opened.filter((one) => typeof one !== 'string');
+    post(broker, id, { process: MACHINE, leaseMs, refusal });
+    return undefined;
+  };
 }
 
 async function serve(
   broker: Broker,
   { id, search, file, seed, measuresCoverage = false }: QueuedSearch,
-  machine: string,
   options: Options,
 ): Promise<void> {
   const { processes, leaseMs, stop } = options;
@@ -72,7 +83,7 @@ async function serve(
     signal: ending.signal,
   });
   const beats = pool.map((executor, index) => {
-    const report: ProcessReport = { process: `${machine}/${index + 1}`, leaseMs };
+    const report: ProcessReport = { process: `${MACHINE}/${index + 1}`, leaseMs };
     let current: number | undefined;
     listen<NumberedTask>(broker, `${id}:${report.process}`, ending.signal, async ({ number, task }) => {
       current = number;

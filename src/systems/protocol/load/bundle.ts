@@ -5,7 +5,7 @@
 
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { pathToFileURL } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import type * as Esbuild from 'esbuild';
 import { missingFileError } from '../../../base/os/missing-file.ts';
 import { badInput } from '../../../base/os/user-error.ts';
@@ -114,6 +114,16 @@ function appendSourceMap(script: string, map: string): string {
   const { sources, ...rest } = JSON.parse(map) as { readonly sources: readonly string[] };
   const absoluteMap = { ...rest, sources: sources.map((source) => pathToFileURL(source).href) };
   return `${script}${SOURCE_MAP_PREFIX}${Buffer.from(JSON.stringify(absoluteMap)).toString('base64')}\n`;
+}
+
+/** Returns the files that went into a result of `bundleProtocol`, and none for any other text. */
+export function listProtocolSources(bundle: string): readonly string[] {
+  const start = bundle.lastIndexOf(SOURCE_MAP_PREFIX);
+  if (start < 0) return [];
+  const map = Buffer.from(bundle.slice(start + SOURCE_MAP_PREFIX.length), 'base64');
+  return (JSON.parse(`${map}`) as { readonly sources: readonly string[] }).sources.map((url) =>
+    fileURLToPath(url),
+  );
 }
 
 /** If the build error is about a built-in Node module, rewrites it to suggest what to use instead. */

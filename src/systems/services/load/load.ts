@@ -91,6 +91,16 @@ export function bundleServices(scenarioFile: string, declaredPlans: readonly Pro
   return JSON.stringify(bundle);
 }
 
+/** Returns the source files of the `file` services and of the adapter in a result of `bundleServices`. */
+export function listServiceSources(bundleJson: string): readonly string[] {
+  return Object.values((JSON.parse(bundleJson) as ServicesBundle).scripts).flatMap(
+    ({ map, sourceRoot = '' }) =>
+      (JSON.parse(map) as { readonly sources: readonly string[] }).sources.map((path) =>
+        resolve(sourceRoot, path),
+      ),
+  );
+}
+
 /** Returns the JavaScript that runs in the simulator for a plan, if there is any. */
 function bundleScript(scenarioFile: string, plan: ProcessPlan): BundledService | undefined {
   if (plan.file !== undefined) return bundleService(scenarioFile, plan.file);

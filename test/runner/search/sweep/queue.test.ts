@@ -155,7 +155,12 @@ withRedis('workers serve the oldest sweep first, and skip one without batches', 
   const both = Promise.all([fed('sweep-b', 2), fed('sweep-a', 1)]);
   const queues = [broker.openQueue('sweep-a'), broker.openQueue('sweep-b')];
   for (const queue of queues) while ((await queue.getWaitingCount()) === 0) await pause(20);
-  startQueueWorker(t, await connect(t, redis.url), { onSweep: ({ id }) => served.push(id) });
+  startQueueWorker(t, await connect(t, redis.url), {
+    openSweep: ({ id, testcases }) => {
+      served.push(id);
+      return testcases;
+    },
+  });
   t.deepEqual(
     (await both).map(({ results }) => seedsOf(results)),
     [upTo(20), upTo(20)],

@@ -1,5 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { ExecutionContext } from 'ava';
+import type { TestcaseText } from '../../../../src/runner/open/testcase.ts';
 import type { Executor } from '../../../../src/runner/search/sweep/backlog.ts';
 import { Broker } from '../../../../src/runner/search/sweep/queue/broker.ts';
 import { QueueDispatcher } from '../../../../src/runner/search/sweep/queue/dispatcher.ts';
@@ -47,7 +48,7 @@ export function startQueueWorker(
     leaseMs: 1_000,
     spawn: spawnScriptedWorker,
     stop: stopper.signal,
-    onSweep: () => {},
+    openSweep: ({ testcases }) => testcases as readonly TestcaseText[],
     ...options,
   });
   const stop = async (): Promise<void> => {

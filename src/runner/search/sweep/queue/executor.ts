@@ -40,8 +40,8 @@ export async function drainAndDeleteQueue(
 /** Creates an executor, which hands out a sweep's backlog (its pending batches) through the Redis queue. */
 export function createQueueExecutor(
   broker: Broker,
-  { queue, testcases }: JournalHeader,
-  { name, runTimeoutMs, build }: Pick<QueuedSweep, 'name' | 'runTimeoutMs' | 'build'>,
+  { queue }: JournalHeader,
+  { name, runTimeoutMs, build, testcases }: Omit<QueuedSweep, 'id' | 'since'>,
   onWorkerCount: (count: number) => void,
 ): Executor {
   // Workers identify a sweep by the name of its queue. `name` is only for display.

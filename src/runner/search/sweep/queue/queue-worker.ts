@@ -3,6 +3,7 @@
 import type { ChildProcess } from 'node:child_process';
 import { hostname } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { TestcaseText } from '../../../open/testcase.ts';
 import type { Batch } from '../batch.ts';
 import { BatchFeeder, createBatchWorkers } from '../batch-feeder.ts';
 import type { Broker } from './broker.ts';
@@ -30,8 +31,8 @@ export interface QueueWorkerOptions {
   readonly stop: AbortSignal;
   /** Does other work while no sweep has any. */
   readonly onIdle?: () => Promise<void>;
-  /** Called when the worker starts serving a sweep. */
-  readonly onSweep: (sweep: QueuedSweep) => void;
+  /** Called before the worker serves a sweep. Returns its testcases, or undefined if this machine must stay out. */
+  readonly openSweep: (sweep: QueuedSweep) => readonly TestcaseText[] | undefined;
 }
 
 /** Thrown if there are open sweeps but none matches this build. The message describes one mismatch. */
@@ -56,33 +57,37 @@ const MAX_STALLED_COUNT = 2;
  * @throws OtherBuildError if there are open sweeps, but none from this build
  */
 export async function runQueueWorker(broker: Broker, options: QueueWorkerOptions): Promise<void> {
+  const refused: string[] = [];
   while (!options.stop.aborted) {
     const { build } = options;
     // Also join a sweep with only active jobs: BullMQ only recovers stalled jobs while a worker is attached.
-    const sweep = (await findSweep(broker, build, 'waiting')) ?? (await findSweep(broker, build, 'active'));
+    const sweep =
+      (await findSweep(broker, build, 'waiting', refused)) ??
+      (await findSweep(broker, build, 'active', refused));
     if (sweep === undefined) {
       await options.onIdle?.();
       await sleepUnlessAborted(POLL_INTERVAL_MS, options.stop);
     } else {
-      options.onSweep(sweep);
-      await workForSweep(broker, sweep, options);
+      const testcases = options.openSweep(sweep);
+      if (testcases === undefined) refused.push(sweep.id);
+      else await workForSweep(broker, { ...sweep, testcases }, options, refused);
     }
   }
 }
 
-/** Finds the oldest compatible sweep, other than `exceptId`, that has jobs in the given state. */
+/** Finds the oldest compatible sweep, other than `exceptIds`, that has jobs in the given state. */
 async function findSweep(
   broker: Broker,
   build: Build,
   jobState: 'waiting' | 'active',
-  exceptId?: string,
+  exceptIds: readonly string[],
 ): Promise<QueuedSweep | undefined> {
   const sweeps = await new SweepRegistry(broker).list();
   const compatibleSweeps = sweeps.filter((sweep) => describeMismatch(sweep.build, build) === undefined);
   const [oldest] = sweeps;
   if (oldest !== undefined && compatibleSweeps.length === 0) throw new OtherBuildError(oldest, build);
   for (const sweep of compatibleSweeps) {
-    if (sweep.id === exceptId) continue;
+    if (exceptIds.includes(sweep.id)) continue;
     const queue = broker.openQueue(sweep.id);
     const jobCount = await queue.getJobCountByTypes(jobState);
     await queue.close();
@@ -92,7 +97,12 @@ async function findSweep(
 }
 
 /** Serves a sweep until it closes, the worker is stopped, or this machine is idle and another has work. */
-async function workForSweep(broker: Broker, sweep: QueuedSweep, options: QueueWorkerOptions): Promise<void> {
+async function workForSweep(
+  broker: Broker,
+  sweep: Omit<QueuedSweep, 'testcases'> & { readonly testcases: readonly TestcaseText[] },
+  options: QueueWorkerOptions,
+  refused: readonly string[],
+): Promise<void> {
   const { processes, spawn, leaseMs, stop } = options;
   const inbox = new QueueInbox(() => pool.assignIdleWorkers());
   const workers = createBatchWorkers(sweep.testcases, {
@@ -116,7 +126,7 @@ async function workForSweep(broker: Broker, sweep: QueuedSweep, options: QueueWo
     },
   );
   try {
-    await Promise.race([pool.ended, waitUntilDone(broker, sweep.id, inbox, options)]);
+    await Promise.race([pool.ended, waitUntilDone(broker, sweep.id, inbox, options, refused)]);
     // Close gracefully, finishing the current batches, unless the sweep no longer needs them.
     if (stop.aborted || (await new SweepRegistry(broker).has(sweep.id))) await worker.close();
   } finally {
@@ -132,12 +142,17 @@ async function waitUntilDone(
   sweepId: string,
   inbox: QueueInbox,
   options: QueueWorkerOptions,
+  refused: readonly string[],
 ): Promise<void> {
   const registry = new SweepRegistry(broker);
   while (!options.stop.aborted) {
     await sleepUnlessAborted(POLL_INTERVAL_MS, options.stop);
     if (!(await registry.has(sweepId))) return;
-    if (inbox.isIdle && (await findSweep(broker, options.build, 'waiting', sweepId)) !== undefined) return;
+    if (
+      inbox.isIdle &&
+      (await findSweep(broker, options.build, 'waiting', [sweepId, ...refused])) !== undefined
+    )
+      return;
   }
 }
 

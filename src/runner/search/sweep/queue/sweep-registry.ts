@@ -9,11 +9,19 @@ export interface QueuedSweep {
   /** Display name, not necessarily unique. */
   readonly name: string;
   readonly build: Build;
-  readonly testcases: readonly TestcaseText[];
+  readonly testcases: readonly QueuedTestcase[];
   readonly runTimeoutMs: number;
   /** Start time in Unix milliseconds, by the dispatcher's clock. Workers serve the oldest sweep first. */
   readonly since: number;
 }
+
+/** Without a text, a worker reads its own file. `hashes` lists the files that it must have too. */
+export interface QueuedTestcase extends Omit<TestcaseText, 'text' | 'program'> {
+  readonly text?: string;
+  readonly hashes?: readonly FileHash[];
+}
+
+export type FileHash = readonly [path: string, hash: string];
 
 /** The Redis hash of open sweeps, which workers poll to find work. */
 export class SweepRegistry {
