@@ -322,8 +322,7 @@ test.serial('a node joins and another leaves under load, and no acknowledged wri
   t.regex(add.output, /epoch \d+, joining: 5/);
   await requests(load, 100);
   load.excuse(cluster.node(2));
-  // Once the node has left, the command must ask the others.
-  const remove = new Running(['remove-node', '2', '--at', cluster.node(2)]);
+  const remove = run('remove-node', '2');
   t.is(await remove.ended, 0, remove.output);
   t.regex(remove.output, /epoch \d+, leaving: 2/);
   await until('the end of its process', async () =>

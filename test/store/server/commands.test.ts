@@ -190,3 +190,10 @@ test.serial('the controller removes a lost node with --force', async (t) => {
     [1],
   );
 });
+
+test.serial('remove-node succeeds at the very node that leaves', async (t) => {
+  const own = await TestCluster.start(3, ['--storage', 'memory']);
+  t.teardown(() => own.stop());
+  const [status, output] = await run(own.node(3), 'remove-node', '3');
+  t.is(status, 0, output);
+});
