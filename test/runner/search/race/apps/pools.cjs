@@ -1,7 +1,13 @@
 // A transaction whose writes use the pool, which gives up after a minute, as that of Knex does.
 const { serve, isFixed } = require('./serve.cjs');
 
-const pool = new (require('pg').Pool)({ host: 'db', user: 'app', password: 'secret', database: 'app', connectionTimeoutMillis: 60_000 });
+const pool = new (require('pg').Pool)({
+  host: 'db',
+  user: 'app',
+  password: 'secret',
+  database: 'app',
+  connectionTimeoutMillis: 60_000,
+});
 
 async function sell() {
   const connection = await pool.connect();
@@ -18,5 +24,7 @@ async function sell() {
 }
 
 pool
-  .query('CREATE TABLE IF NOT EXISTS shows AS SELECT 0 AS sold; CREATE TABLE IF NOT EXISTS tickets (show int)')
+  .query(
+    'CREATE TABLE IF NOT EXISTS shows AS SELECT 0 AS sold; CREATE TABLE IF NOT EXISTS tickets (show int)',
+  )
   .then(() => serve({ 'POST /tickets': () => sell().catch(() => 500) }));
