@@ -85,7 +85,10 @@ needs(TRACER, 'curl').serial('the host of an action and one follower restart in 
 needs(TRACER, 'curl').serial('a host that misses an action while it is down is found', async (t) => {
   const { grade, failures } = await load(t, 'purges', 'purge-missed-while-down').play(PURGE, []);
   t.regex(failures[0].text, /one on db1 and db2, another on db3; .* raise recovery/);
-  t.is(diagnose(failures[0]).summary, 'the hosts end up with different states after the action purge');
+  t.is(
+    diagnose(failures[0]).summary,
+    'the hosts end up with different states in a run with the action purge',
+  );
   t.false(grade.rare.lacksActionInOutage);
 });
 

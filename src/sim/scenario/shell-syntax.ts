@@ -14,7 +14,7 @@ const QUOTED_VARIABLE = /(?<!\\)\$(?:\{[A-Z_]\w*\}|[A-Z_]\w*)/;
 
 /** A verdict must not depend on what is installed, so a program is known by its name alone. */
 const PROGRAM =
-  /^(?:(?:ba|da|z)?sh|awk|cat|cmp|cp|curl|cut|diff|du|echo|env|find|grep|head|java|jq|ln|ls|md5sum|mkdir|mongosh|mv|mysql|nc|node|perl|printf|psql|python3?|rm|ruby|sed|sha\d+sum|sleep|sort|sqlite3|stat|tail|tar|touch|wc|wget|\w+(?:-cli|ctl)|\.\/[\w/-]+(?:\.sh)?|[\w/]*\/s?bin\/[\w.-]+)$/;
+  /^(?:(?:ba|da|z)?sh|awk|cat|cmp|cp|curl|cut|diff|du|echo|env|find|grep|head|java|jq|ln|ls|md5sum|mkdir|mongosh|mv|mysql|nats|nc|node|perl|printf|psql|python3?|rm|ruby|sed|sha\d+sum|sleep|sort|sqlite3|stat|tail|tar|touch|wc|wget|\w+(?:-cli|ctl)|\.\/[\w-]+(?:\.(?:sh|py|rb|pl))?|[\w/]*\/s?bin\/[\w.-]+)$/;
 
 /** Returns the program that begins a later line without indentation. Without a shell, that line only adds arguments. */
 export function findSecondCommand(command: string): string | undefined {

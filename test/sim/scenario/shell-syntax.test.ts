@@ -54,6 +54,7 @@ test('a later line that begins with a program needs a shell, unless it is indent
     'tail -n 1 log\nwc -l log',
     'kvtool a\nkvtool b\n',
     'ls\n./count',
+    'ls\n./dump.py',
     'ls\netcdctl get k',
   ])
     t.deepEqual(splitCommand(suggest(command)), ['sh', '-c', command.trim()]);
@@ -61,6 +62,7 @@ test('a later line that begins with a program needs a shell, unless it is indent
   for (const command of [
     'redis-cli\ndbsize',
     'curl\nlocalhost/a',
+    'sha256sum\n./data/a',
     'env\n  ls',
     'env \\\nls',
     "sh -c 'ls\nls'",

@@ -102,7 +102,7 @@ function nameActions({ events }: Observation, id: CauseId): Partial<Diagnosis> |
   if (names.length === 0) return undefined;
   return {
     id: `${id}:${names}`,
-    summary: `${SUMMARIES[id]} after the action${names.length > 1 ? 's' : ''} ${joinWithAnd(names)}`,
+    summary: `${SUMMARIES[id]} in a run with the action${names.length > 1 ? 's' : ''} ${joinWithAnd(names)}`,
     belongsTo: id,
     ...(names.length > 1 && { parts: names.map((name) => `${id}:${name}`) }),
   };

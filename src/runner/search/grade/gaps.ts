@@ -12,7 +12,7 @@ import type { Situation } from './situations.ts';
 
 export interface Gap {
   /** `undecided` and `evidence` are about the checks of the run. The others are about what it was to bring about. */
-  readonly kind: 'undecided' | 'evidence' | 'fault' | 'crash-point';
+  readonly kind: 'undecided' | 'evidence' | 'fault' | 'action' | 'crash-point';
   /** Tells it from other gaps in `findings.json`. */
   readonly id: string;
   readonly reason: string;
@@ -64,7 +64,7 @@ export function listGaps(
   const needsAll = isSaved || row?.situation.plan !== undefined;
   for (const [name, { succeeded, reason = 'it was not begun' }] of Object.entries(needsAll ? actions : {}))
     if (succeeded === 0 && (!isSaved || facts.actions?.includes(name)))
-      add('fault', `action ${name}`, `the action ${name} has not succeeded: ${reason}`);
+      add('action', `action ${name}`, `the action ${name} has not succeeded: ${reason}`);
   // A row goes on to other crash points, so only a saved run misses one.
   if (isSaved && facts.unreachedPoint)
     add('crash-point', 'crash point', `no host has reached the crash point \`${facts.unreachedPoint}\``);
@@ -72,7 +72,11 @@ export function listGaps(
     add('fault', reason, `a fault was skipped: ${reason}`);
   if (row) {
     const { name, choice } = row.situation;
-    if (name !== NO_FAULT && Object.keys({ ...faults, ...actions }).length === 0)
+    if (
+      name !== NO_FAULT &&
+      Object.keys(faults).length === 0 &&
+      !Object.values(actions).some(({ succeeded }) => succeeded > 0)
+    )
       add('fault', 'faults', 'no fault took effect');
     if (name === BUSY && !busy && row.scenario.roundLimits?.busy?.hasBursts)
       add('fault', 'burst', 'no burst took effect');

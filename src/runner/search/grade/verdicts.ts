@@ -107,6 +107,7 @@ export function isPromisedColumn(scenario: Scenario, column: Column): boolean {
 /** Says why the runs do not decide this column. */
 function findReason(row: RowFacts, column: Column): string | undefined {
   const { scenario, situation, runs, repeats } = row;
+  // A row of earlier mixtures has no runs of its own, and is shown only for its failures.
   if (situation.isExtra && repeats.length > 0) return undefined;
   if (runs.length === 0 && row.hasPassedShortRun) return 'it has had only a short run without crash points';
   if (runs.length === 0) return `it has had no run${repeats.length > 0 ? ' of its own' : ''}`;

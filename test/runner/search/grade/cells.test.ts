@@ -80,6 +80,12 @@ for (const [title, expected, runs, options] of [
   ['none is meant to', 'YYYYY', [tests({ faults: {} })], { name: 'no-fault' }],
   ['only an action takes effect', 'YYYYY', [acts(1, { faults: {} })]],
   ['an action fails in its row', 'UUUUU', [acts(0)]],
+  [
+    'a failed action is the only fault of a mixture',
+    'UUUUU',
+    [acts(0, { faults: {} })],
+    { name: 'own-rounds' },
+  ],
   ['an action fails among faults', 'YYYYY', [acts(0)], { name: 'own-rounds' }],
   ...['kill', 'crash', 'pause', 'partition'].map((name) => [
     `${name} misses a host`,

@@ -68,10 +68,11 @@ test('a row with earlier findings comes first, and its runs count for all its ca
   t.like(unseen, [{ runs: 4 }, { runs: 4 }]);
 });
 
-test('a second row of a cause repeats its saved faults, unless its first run has their seed', async (t) => {
-  const listRuns = async (file) => (await regrade([[found('kill'), found('full', { file })]])).order;
-  t.regex(await listRuns('full-2.yaml'), /\(full\)/);
-  t.notRegex(await listRuns('full-1.yaml'), /\(full\)/);
+test('each row of a cause repeats the saved faults of its broken promise', async (t) => {
+  const { order } = await regrade([
+    ['kill', 'full', 'no-fault'].map((row) => found(row, { file: `${row}-1.yaml` })),
+  ]);
+  for (const row of ['kill', 'full', 'no-fault']) t.true(order.includes(`(${row})`), row);
 });
 
 test('a pass under saved faults decides no cell', async (t) => {
@@ -227,13 +228,12 @@ test('only a saved run that has passed counts as a run of its cause, and it deci
   t.regex(listCauses(failing)[0].title, /the saved run passes now, but another run has the same symptom/);
 });
 
-test('a cause whose saved run fails again stays open, although the rows pass', async (t) => {
+test('a cause whose saved run fails only with its old baseline is dropped after its retest', async (t) => {
   const table = await regrade([], {}, { earlier: [answer({ failures: [loss()] })] });
-  t.deepEqual([table.verdict, table.findings.length], ['passed', 1]);
-  t.deepEqual(
-    [table.unseen[0].runs, describeUnseen(table)],
-    [0, ["the saved run fails again with its saved baseline, but passes with today's: lost"]],
-  );
+  t.deepEqual([table.verdict, table.findings], ['passed', []]);
+  t.deepEqual(describeUnseen(table), [
+    "the saved run fails again with its saved baseline, but passes with today's; not seen in 4 runs: lost",
+  ]);
 });
 
 test('the first retest has the cut run, and further ones have the whole run', async (t) => {
@@ -267,7 +267,7 @@ test('a failing saved run keeps the store from passing until its retest has a ve
   t.like(await judge([]), {
     verdict: 'undecided',
     error:
-      "kill breaks a promise with its saved baseline, and has not passed with today's; run it to see its failure",
+      "kill breaks a promise with its saved baseline, and has not passed with today's; run it to see its failure, and delete it if that is no bug",
   });
   t.is((await judge([loss().key])).verdict, 'passed');
 });
@@ -281,7 +281,7 @@ test('a finding whose crash point is gone is dropped once its row has passed', a
 });
 
 test('an action that had failed in a mixture need not succeed in its retest', async (t) => {
-  const failures = [{ ...loss(), file: 'own-rounds', unneeded: ['action compact'] }];
+  const failures = [{ ...loss(), file: 'own-rounds', unneeded: [{ kind: 'action', id: 'action compact' }] }];
   const { findings } = await regrade([], { 'own-rounds': { failures }, kill: { failures } });
   t.deepEqual(
     findings.map((finding) => [
@@ -298,4 +298,12 @@ test('an action that had failed in a mixture need not succeed in its retest', as
 test('a finding is found by the name of its row, whatever the title was', async (t) => {
   const { order } = await regrade([[found('kill', { row: 'kill', situation: 'an older title' })]]);
   t.regex(order, /^no-fault \(kill\) kill /);
+});
+
+test('a finding that its retest saves anew may have the gaps that it had', async (t) => {
+  const { findings } = await regrade([[found('kill', { unneeded: ['preempt'] })]], { kill: ifSaved });
+  t.deepEqual(
+    findings.map(({ unneeded }) => unneeded),
+    [['preempt']],
+  );
 });

@@ -34,6 +34,7 @@ const worlds = fc.record({
     fc.record({
       row: fc.constantFrom(...ROWS, 'aimed', 'survived-promised'),
       cause: fc.constantFrom('a', 'b'),
+      isFirst: fc.boolean(),
       isAccepted: rarely(fc.constant(true), false),
       /** The results of its runs under their own seed. `old` is that of the first one with the saved baseline. */
       cut: fc.option(savedResult, { nil: undefined }),
@@ -45,6 +46,7 @@ const worlds = fc.record({
 });
 
 const lose = (key, id = key) => ({ ...failure('acknowledged-writes'), key, diagnosis: { id, summary: id } });
+const toSeed = (row, seed) => ({ seed, file: `${row}-${seed}.yaml` });
 const withAction = (succeeded) => ({
   facts: { actions: ['compact'] },
   tested: { ...TESTED, actions: { compact: { begun: 1, succeeded } } },
@@ -64,8 +66,14 @@ async function gradeWorld({
   const findings = world.findings.map((finding, index) => ({
     ...finding,
     ...lose(`${finding.isAccepted ? 'accepted ' : ''}finding ${index}`, finding.cause),
-    seed: index + 20,
-    file: `${finding.row}-${index + 20}.yaml`,
+    // A finding has either the seed of its row's first run, or one that no row reaches.
+    ...toSeed(
+      finding.row,
+      world.findings.findIndex(({ row }) => row === finding.row) === index && finding.isFirst
+        ? 1
+        : index + 20,
+    ),
+    index,
     promised: true,
     /** The forms that were played under its own seed, and have tested it. */
     tested: new Set(),
@@ -100,7 +108,7 @@ async function gradeWorld({
   const play = (task) => {
     const { schedule } = task.trial?.rounds ?? {};
     const finding =
-      schedule && findings.find(({ seed }) => seed === task.seed && seed === schedule.endTick >> 1);
+      schedule && findings.find(({ seed, index }) => seed === task.seed && index === schedule.endTick >> 1);
     const result = finding
       ? playSaved(finding, schedule.endTick % 2 ? 'whole' : 'cut')
       : schedule
@@ -132,9 +140,13 @@ async function gradeWorld({
     accepted: ['accepted loss', ...findings.map((_, index) => `accepted finding ${index}`)],
     earlier,
     readFinding: (path, scenario) => {
-      const { row, seed, cut } = findByFile(path);
+      const { row, seed, cut, index } = findByFile(path);
       const toForm = (endTick) => ({ ...withScripts(scenario, undefined), seed, endTick });
-      return { record: { row }, scenario: toForm(2 * seed + 1), cut: cut && { scenario: toForm(2 * seed) } };
+      return {
+        record: { row },
+        scenario: toForm(2 * index + 1),
+        cut: cut && { scenario: toForm(2 * index) },
+      };
     },
     options: {
       ...{ rowNames, seedCount, signal: stop.signal, budget: new Budget(0, stop.signal) },

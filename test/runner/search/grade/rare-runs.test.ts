@@ -140,3 +140,9 @@ test('an action that fails while a host is down leaves its cells decided, and ge
   t.is(verdict, 'passed');
   t.regex(remarks.join(), /the action compact did not succeed while another host was down/);
 });
+
+test('a host is killed without any action before an action could be blamed for that', async (t) => {
+  const order: string[] = [];
+  await gradeAction('faults: [kill]', { options: { onBegin: (row) => order.push(row.situation.name) } });
+  t.true(order.indexOf('kill') < order.indexOf('action-compact'));
+});
