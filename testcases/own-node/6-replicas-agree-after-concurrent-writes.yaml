@@ -18,6 +18,10 @@ faults:
   # All replicas refuse this create. Their first votes are lost, and they must refuse it again.
   - { at: 70, oneWay: { from: [n2, n3, n4, n5, n6, n7, n8, n9, n10], to: n1 }, until: 73 }
   - { at: 70, operation: { create: fig, value: refused, by: n1 } }
+  # All replicas accept this create. Their first votes are lost, and they must accept it again after the update.
+  - { at: 80, oneWay: { from: [n2, n3, n4, n5, n6, n7, n8, n9, n10], to: n1 }, until: 83 }
+  - { at: 80, operation: { create: nut, value: old, by: n1 } }
+  - { at: 81, operation: { update: nut, value: new, by: n2 } }
   - { at: 90, reorder: 1/2, by: 4, until: 200 }
   - { at: 100, operation: { update: apple, value: red } }
   - { at: 100, operation: { update: apple, value: green } }
