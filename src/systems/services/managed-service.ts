@@ -311,7 +311,7 @@ export class ManagedService {
     if (isProgramError(error)) code.checkCrashForShortage(error.facts.cause ?? []);
     // A real machine would not have ended it: a spin lock may only wait for a stalled thread, or the code may be slow.
     const isOutOfTime = thrown instanceof ProcessEndError && thrown.facts.isOutOfTime;
-    if (isOutOfTime && (onError || (hasWorkload && !isAwaited())))
+    if (isOutOfTime && hasWorkload && (onError || !isAwaited()))
       this.kernel.refuseCall(`Orrery ended ${this.kernel.hostName}: ${thrown.reason}`, { isLimit: true });
     // After a call that is not simulated the run is undecided anyway, and the error may come from that call.
     const mayFail = onError !== undefined || this.kernel.hasRefusedCall || this.#options.isSupervised();

@@ -164,3 +164,21 @@ test('the stack of a carrier thread is that of its virtual thread', (t) => {
     [['Store.main (Store.java:26)'], ['Store.serve (Store.java:16)'], []],
   );
 });
+
+needs(TRACER).test(
+  'without a workload, a process that computes for ever is an error that onError can allow for',
+  async (t) => {
+    const text = `services: { app: { command: "sh -c 'sleep 0.1; i=0; while :; do i=$((i+1)); done'", limits: { cpuSeconds: 1 } } }
+onError: crash
+end: 500`;
+    const { judged } = await runInMacrotask(() =>
+      runAndJudge(loadTestcase(writeProject(t, text, {})).build(1)),
+    );
+    t.deepEqual(
+      judged.rows
+        .filter(({ verdict, vacuous }) => verdict === 'undecided' && !vacuous)
+        .map(({ checker }) => checker),
+      [],
+    );
+  },
+);
