@@ -4,7 +4,7 @@
  * Node 24 sets another timer when a worker thread ends, for which it has no flag, so such a program is still refused.
  */
 import { mkdtempSync, realpathSync, writeFileSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
+import { basename, delimiter, join } from 'node:path';
 import { attempt } from '../../base/lib/attempt.ts';
 import { readStart } from '../../base/os/read-in-chunks.ts';
 import { quoteWord } from './command-words.ts';
@@ -20,8 +20,10 @@ export function withoutNodeTimer(plan: ProgramPlan): ProgramPlan {
   const { command, args, environment } = plan;
   const node = tryFindProgram('node');
   const resolve = (program = 'node') => attempt(() => realpathSync(tryFindProgram(program) ?? program));
-  // A user's own program may be called `node` too.
-  const isNode = (program: string) => [node, process.execPath].map(resolve).includes(resolve(program) ?? '');
+  // A user's own program may be called `node` too, and a version manager may link all its programs to one file.
+  const isNode = (program: string): boolean =>
+    resolve(program) === resolve(process.execPath) ||
+    (basename(program) === 'node' && resolve(program) === resolve(node));
   if (isNode(command)) return { ...plan, args: [FLAG, ...args] };
   const [, interpreter] = /^#! *(\S+)\n/.exec(`${attempt(() => readStart(command, SHEBANG_BYTES))}`) ?? [];
   if (interpreter !== undefined && isNode(interpreter))

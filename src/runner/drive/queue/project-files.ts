@@ -36,7 +36,7 @@ export function hashProject(testcase: Testcase): readonly FileHash[] {
     ...(ownNode ? [ownNode] : []),
   ];
   const hashes = [...new Set(paths.map((path) => resolve(path)))].flatMap((path): readonly FileHash[] => {
-    const content = /(?:^|\.)env(?:\.|$)/.test(basename(path))
+    const content = /^\.env(?:\.|$)|\.env$/.test(basename(path))
       ? undefined
       : attempt(() => readFileSync(path));
     return content ? [[isWithin(path, resolve()) ? relative('', path) : path, hash(content)]] : [];
