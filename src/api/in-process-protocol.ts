@@ -3,7 +3,7 @@
  * sandboxed, so their determinism has to be verified.
  */
 
-import { createHook } from 'node:async_hooks';
+import { withoutRealTimers } from '../base/os/real-timers.ts';
 import { badInput } from '../base/os/user-error.ts';
 import { recordRun } from '../runner/explain/recording.ts';
 import { simulate } from '../runner/run/simulate.ts';
@@ -28,17 +28,7 @@ export function createInProcessProgram(protocol: unknown): ProtocolProgram {
 
 /** A real timer never fires within a run, so a protocol that relies on one could pass without having been tested. */
 function runWithoutTimers(play: (isTimeUp: () => boolean) => void): true {
-  const timers: NodeJS.Timeout[] = [];
-  const hook = createHook({
-    init: (_id, type, _cause, timer) => void (type === 'Timeout' && timers.push(timer as NodeJS.Timeout)),
-  }).enable();
-  try {
-    play(() => timers.length > 0);
-  } finally {
-    hook.disable();
-    for (const timer of timers) clearTimeout(timer);
-  }
-  if (timers.length === 0) return true;
+  if (!withoutRealTimers(play).hasTimer) return true;
   throw badInput(
     "the protocol sets a real timer, since it runs in the test's process; export it from a file, and pass its path, as in protocol: 'replica.ts#Replica'",
   );

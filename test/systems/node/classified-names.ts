@@ -102,7 +102,6 @@ export const REFUSED: Readonly<Record<string, string>> = {
     convertALPNProtocols createSecurePair getCACertificates getCertificateCompressionAlgorithms
     getCiphers setDefaultCACertificates`,
   tty: 'ReadStream WriteStream',
-  util: 'debounce throttle',
   v8: `
     GCProfiler cachedDataVersionTag getCppHeapStatistics getHeapCodeStatistics getHeapSnapshot
     isStringOneByteRepresentation promiseHooks queryObjects setHeapProfileNearHeapLimit

@@ -3,8 +3,10 @@ import crypto from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { join } from 'node:path';
+import util from 'node:util';
 import zlib from 'node:zlib';
 import test, { type ExecutionContext } from 'ava';
+import { BUNDLE_SUFFIX } from '../../../src/systems/node/process/stack.ts';
 import { application, temporaryFolder } from '../../cli/application.ts';
 import { runPrograms } from './run-programs.ts';
 
@@ -57,6 +59,17 @@ console.log((await (await fetch('http://app1/', { method: 'POST', body })).text(
   t.deepEqual(await print(t, app), ['ab ', `true ${'zstdCompress' in zlib}`]);
   t.is(Blob.prototype.stream, stream);
 });
+
+// Only Node 26 has this function.
+if ('throttle' in util)
+  test('a throttled function works until a call has to wait', async (t) => {
+    const app = `import { throttle } from 'node:util';
+const double = throttle((number) => 2 * number, 1, 60_000);
+console.log(await double(1));
+try { double(2) } catch (error) { console.log(error.message) }`;
+    const lines = await print(t, app);
+    t.deepEqual([lines[0], lines.at(-1)], ['2', 'util.throttle is not simulated: use setTimeout']);
+  });
 
 test('await using closes files, servers and sockets', async (t) => {
   const app = `import dgram from 'node:dgram';
@@ -126,6 +139,18 @@ setTimeout(() => { throw new Error('the own error'); }, 50);`;
     spawnSync(process.execPath, ['main.mjs'], { cwd, encoding: 'utf8' }).stderr,
     /^Error: the own error/m,
   );
+});
+
+test("a failed test that quotes a service's stack is not taken for a late callback", (t) => {
+  const cwd = temporaryFolder(t);
+  writeFileSync(join(cwd, 'app.mjs'), '');
+  const script = `import { simulate } from ${JSON.stringify(new URL('../../../src/api/index.js', import.meta.url))};
+await simulate({ services: { app: { file: 'app.mjs' } }, folder: '.', seeds: 1 }, async (world) => {
+  await world.sleep(10);
+  throw new Error('status 500:\\n    at __require (app.mjs${BUNDLE_SUFFIX}:4:52)');
+});`;
+  writeFileSync(join(cwd, 'main.mjs'), script);
+  t.is(spawnSync(process.execPath, ['main.mjs'], { cwd }).status, 1);
 });
 
 const REFUSED_USES: readonly (readonly [name: string, code: string, service: RegExp, adapter: RegExp])[] = [

@@ -5,6 +5,7 @@ import url from 'node:url';
 import util from 'node:util';
 import v8 from 'node:v8';
 import workerThreads from 'node:worker_threads';
+import { withoutRealTimers } from '../../../base/os/real-timers.ts';
 import { MEMORY_USAGE } from '../process/process-object.ts';
 import type { ModuleContext } from './module-context.ts';
 import { createStubs, createUnsupportedModule, withUnsupported } from './unsupported-module.ts';
@@ -76,10 +77,19 @@ export function createUtil({ process, requireBuiltin }: ModuleContext): object {
     };
     return Object.assign(log, { enabled });
   };
+  // These use the real timers, so they work only until a call has to wait.
+  const limiters = Object.entries(createStubs(process, 'util', util, ['debounce', 'throttle'])).map(
+    ([name, refuse]) => {
+      const apply = (limited: AnyFunction, self: unknown, args: unknown[]): unknown => {
+        const { result, hasTimer } = withoutRealTimers(() => Reflect.apply(limited, self, args));
+        return hasTimer ? refuse() : result;
+      };
+      return [name, (...args: unknown[]) => new Proxy(Reflect.get(util, name)(...args), { apply })];
+    },
+  );
   return {
     ...util,
-    // These use the real timers.
-    ...createStubs(process, 'util', util, ['debounce', 'throttle']),
+    ...Object.fromEntries(limiters),
     debug: debuglog,
     debuglog,
     deprecate: (deprecated: AnyFunction, message: string) =>

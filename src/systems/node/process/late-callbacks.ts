@@ -2,6 +2,7 @@
  * A function of Node that is not simulated may call back from the real event loop, between two runs. The service's code
  * then has no process, and what it throws must not end Orrery or the test runner that uses it.
  */
+import { InvariantError } from '../../../base/lib/assert.ts';
 import { attempt } from '../../../base/lib/attempt.ts';
 import { BUNDLE_SUFFIX } from './stack.ts';
 
@@ -40,6 +41,11 @@ export function withLateCallbacksIgnored<T>(callback: () => T): T {
 }
 
 function isLate(error: unknown): boolean {
-  if (!isBetweenRuns() || runErrors.has(Object(error))) return false;
-  return error === EXIT_SENTINEL || SERVICE_FRAME.test(attempt(() => `${Object(error).stack}`) ?? '');
+  if (!isBetweenRuns() || runErrors.has(Object(error)) || error instanceof InvariantError) return false;
+  // The message of a failed test may quote the stack of a service, so only the frames after it count.
+  const frames = attempt(() => {
+    const { stack, message } = Object(error) as Error;
+    return `${stack}`.replace(`${message}`, '');
+  });
+  return error === EXIT_SENTINEL || SERVICE_FRAME.test(frames ?? '');
 }
