@@ -43,7 +43,7 @@ test('init keeps the scenario and says why, if the application does not get read
     'server.js': 'setInterval(() => {}, 9000)',
   });
   const { status, stderr } = runApplication(['init'], folder);
-  t.is(status, 3);
+  t.is(status, 3, stderr);
   t.regex(stderr, /does not listen on its port/);
   t.true(readdirSync(folder).includes('orrery.yaml'));
 });

@@ -1,4 +1,5 @@
-import { closeSync, openSync, readSync, writeSync } from 'node:fs';
+import { closeSync, openSync, readlinkSync, readSync, writeSync } from 'node:fs';
+import { attempt } from '../../base/lib/attempt.ts';
 import { sleepSync } from '../../base/os/wait-for-pipe.ts';
 import { FieldReader, formatRequest } from './tracer-format.ts';
 import type { TracerReply } from './tracer-reply.ts';
@@ -27,8 +28,8 @@ export class TracerPipes {
 
   /** Blocks until the tracer with this process id has created its pipes. */
   constructor(pid: number) {
-    this.#repliesFd = openWhenReady(`/proc/${pid}/fd/${REPLIES_FD}`, 'r');
-    this.#requestsFd = openWhenReady(`/proc/${pid}/fd/${REQUESTS_FD}`, 'w');
+    this.#repliesFd = openWhenReady(pid, REPLIES_FD, 'r');
+    this.#requestsFd = openWhenReady(pid, REQUESTS_FD, 'w');
   }
 
   /** Sends the current virtual time, in nanoseconds, and the input for the program. */
@@ -100,10 +101,18 @@ function readIntoBuffer(fd: number): number {
   }
 }
 
-/** Opens a file, retrying until it exists. Throws after `START_TIMEOUT_MS`. */
-function openWhenReady(path: string, flags: string): number {
+/**
+ * Opens a pipe of a tracer, retrying until it exists. Throws after `START_TIMEOUT_MS`. A process that has only just
+ * started may still have a descriptor with that number that it has inherited, such as that of a user's file.
+ */
+function openWhenReady(pid: number, fd: number, flags: string): number {
+  const path = `/proc/${pid}/fd/${fd}`;
+  const inherited = attempt(() => readlinkSync(`/proc/self/fd/${fd}`));
   for (const deadline = Date.now() + START_TIMEOUT_MS; ; ) {
     try {
+      const target = readlinkSync(path);
+      if (target === inherited || !target.startsWith('pipe:'))
+        throw new Error(`${path} is no pipe of the tracer`);
       return openSync(path, flags);
     } catch (error) {
       if (Date.now() > deadline) throw error;
