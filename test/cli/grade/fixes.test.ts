@@ -87,3 +87,12 @@ test('explain cuts a run that is still whole, and its commands lead to the cut r
   t.is(countCrashes(read('out/orrery/1/cut.yaml')), 1);
   t.regex(stdout, /replay out\/orrery\/1\/cut\.yaml .*--step/);
 });
+
+test('explain does not say that the last fault alone causes a failure', (t) => {
+  const store = `${LOG_STORE}
+fs.appendFileSync('starts', '+');
+if (fs.statSync('starts').size > 2) values.clear();`;
+  const kills = [200, 500].map((at) => `{ at: ${at}, kill: all, until: ${at + 50} }`);
+  const { run } = createProject(t, store, `timeFrom: ready\nheal: 700\nfaults: [${kills}]`);
+  t.regex(run('explain orrery.yaml').stdout, /needs the fault of step \d+, and may need earlier ones/);
+});

@@ -80,10 +80,12 @@ export function tellReruns(reruns: Reruns, steps: readonly StoryLine[] = []): Pr
     .filter(({ from }) => from.tick !== cures[0]?.tick)
     .map(findStep)
     .filter(Boolean);
+  const hasEarlier =
+    cures.length === 0 && steps.slice(0, Math.min(...numbers) - 1).some(({ isFault }) => isFault);
   const lines = [
     ...(cures.length > 0 ? cures.map(({ text }) => text) : [tellDoubt(reruns)]),
     numbers.length > 0 &&
-      `the failure needs the ${numbers.length > 1 ? 'faults of steps' : 'fault of step'} ${joinWithAnd(numbers.map(String))}`,
+      `the failure needs the ${numbers.length > 1 ? 'faults of steps' : 'fault of step'} ${joinWithAnd(numbers.map(String))}${hasEarlier ? ', and may need earlier ones' : ''}`,
     ...needed.map((period) => !findStep(period) && `the failure needs the fault ${tell(period)}`),
     isOfPoint &&
       'the failure does not occur if the last crash comes at an ordinary moment instead of its point',
