@@ -134,7 +134,7 @@ function getCommand(file: string): readonly string[] {
   if (extname(file) === '.py') return [findPython(file), resolve(file)];
   if (/\.(java|class)$/.test(file))
     throw badInput(
-      `${file}: pass a .jar, which javac -d classes *.java && jar cfe node.jar ${parse(file).name} -C classes . makes, or a script that starts java`,
+      `${file}: pass a script that starts java, or a .jar; to make one, run: javac -d classes *.java && jar cfe node.jar ${parse(file).name} -C classes .`,
     );
   if (extname(file) !== '.jar') return [requireExecutable(file)];
   if (!tryFindProgram('java')) throw badUsage(`${file} needs Java; install it, so that java is in PATH`);

@@ -59,7 +59,12 @@ for (const [mistake, name, text, message] of [
   ['a missing interpreter', 'node', '#!/no/such/interpreter\n', /install the interpreter/],
   ['the line ends of Windows', 'node', '#!/bin/sh\r\n', /dos2unix/],
   ['a source file', 'node.cpp', 'int main() {}', /compile it and pass the executable/],
-  ['the form of a class file', 'Node.class', '\0', /pass a \.jar, which .* jar cfe node\.jar Node /],
+  [
+    'the form of a class file',
+    'Node.class',
+    '\0',
+    /or a \.jar; to make one, run: .* jar cfe node\.jar Node /,
+  ],
   [
     'no first line #!',
     'node',
