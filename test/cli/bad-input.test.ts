@@ -172,14 +172,14 @@ for (const [what, args, expected, message] of COMMANDS) {
   });
 }
 
-test('without arguments, the program prints four commands to try, which work', async (t) => {
+test('without arguments, the program prints five commands to try, which work', async (t) => {
   const folder = temporaryFolder(t);
   const { status, stdout, stderr } = await follow([], folder);
   t.deepEqual([status, stdout], [64, '']);
   t.regex(stderr, /^missing argument: testcase files/);
   const commands = [...stderr.matchAll(/^ {2}(\S.*)$/gm)].map(([, command = '']) => command);
-  t.is(commands.length, 4);
-  t.regex(runShell(`${commands[1]} 2>&1`, folder), /\n {2}passed: /);
+  t.is(commands.length, 5);
+  t.regex(runShell(`${commands[0]} 2>&1`, folder), /\n {2}passed: /);
   t.regex(stderr, / --help\n$/);
 });
 
