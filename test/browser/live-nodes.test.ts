@@ -27,7 +27,7 @@ inBrowser(
     t.regex((await cards(page, '[data-card="3"]').textContent()) ?? '', /started 2 times/);
     const gone = cards(page, '[data-card="2"][data-node-state="gone"]').waitFor(PATIENCE);
     await page.getByRole('button', { name: 'Kill n2' }).click();
-    await page.locator('[data-confirm-dialog]', { hasText: 'What is on its disk stays' }).waitFor();
+    await page.locator('[data-confirm-dialog]', { hasText: 'even without a sync' }).waitFor();
     await page.locator('[data-confirm-button]').click();
     await gone;
     await green(page, SIZE);
