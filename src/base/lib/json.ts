@@ -37,29 +37,55 @@ export function mapTexts<Data>(data: Data, change: (text: string) => string): Da
   ) as Data;
 }
 
-/** `JSON.stringify` for plain data of any depth. Its own limit is the stack, which differs between versions of Node. */
-export function stringifyDeep(data: unknown): string {
+type Members = Record<string, unknown>;
+type Replacer = (this: Members, name: string, value: unknown) => unknown;
+
+/**
+ * `JSON.stringify` for data of any depth. Its own limit is the stack, which differs between versions of Node.
+ * @param maxDepth needed if the data may be endless, as through a getter
+ */
+export function stringifyDeep(data: unknown, replacer?: Replacer, maxDepth = Infinity): string {
   try {
-    return JSON.stringify(data);
+    return JSON.stringify(data, replacer);
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
   }
   let json = '';
   /** What remains to be written, last first. A string is finished text. */
-  const pending: (string | { readonly value: unknown })[] = [{ value: data }];
+  const pending = [toPart({ '': data }, '', 1, replacer)];
   for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
-    if (typeof next === 'string') json += next;
-    else if (typeof next.value !== 'object' || next.value === null) json += JSON.stringify(next.value);
-    else {
-      const isArray = Array.isArray(next.value);
-      const members = Object.entries(next.value).filter(([, value]) => value !== undefined);
-      json += isArray ? '[' : '{';
-      pending.push(isArray ? ']' : '}');
-      for (const [index, [name, value]] of [...members.entries()].reverse())
-        pending.push({ value }, `${index > 0 ? ',' : ''}${isArray ? '' : `${JSON.stringify(name)}:`}`);
+    if (typeof next === 'string') {
+      json += next;
+      continue;
     }
+    const { members, depth } = next;
+    if (depth > maxDepth) throw new RangeError('the value is nested too deeply, or contains itself');
+    const isArray = Array.isArray(members);
+    const parts = (isArray ? Array.from(members.keys(), String) : Object.keys(members))
+      .map((name) => ({ name, part: toPart(members, name, depth + 1, replacer) }))
+      .filter(({ part }) => isArray || part !== undefined);
+    json += isArray ? '[' : '{';
+    pending.push(isArray ? ']' : '}');
+    for (const [index, { name, part }] of [...parts.entries()].reverse())
+      pending.push(part ?? 'null', `${index > 0 ? ',' : ''}${isArray ? '' : `${JSON.stringify(name)}:`}`);
   }
   return json;
+}
+
+/** Returns the JSON of a member, or else the array or object that remains to be written. */
+function toPart(
+  holder: Members,
+  name: string,
+  depth: number,
+  replacer: Replacer | undefined,
+): string | { readonly members: Members; readonly depth: number } | undefined {
+  const { toJSON } = Object(holder[name]) as Members;
+  const plain: unknown = typeof toJSON === 'function' ? toJSON.call(holder[name], name) : holder[name];
+  const value = replacer ? replacer.call(holder, name, plain) : plain;
+  const isBoxed = value instanceof String || value instanceof Number || value instanceof Boolean;
+  return typeof value !== 'object' || value === null || isBoxed
+    ? JSON.stringify(value)
+    : { members: value as Members, depth };
 }
 
 /** Whether valid JSON has more than `maxDepth` arrays and objects inside each other. */

@@ -1,3 +1,5 @@
+import { stringifyDeep } from '../../base/lib/json.ts';
+
 /** The options of each method. JavaScript callers can pass any others, which would be ignored. */
 const OPTION_NAMES = {
   Client: ['nodes', 'token', 'ca', 'level', 'timeoutMs', 'connections', 'traceparent', 'cache', 'strict'],
@@ -16,6 +18,8 @@ const OPTION_NAMES = {
 /** The objects whose content JSON keeps, by their `Symbol.toStringTag`. */
 const PLAIN_TAGS: readonly string[] = ['Object', 'Array', 'String', 'Number', 'Boolean'];
 const MAX_WARNINGS = 100;
+/** Above the limit of nodes, so that their error names it. */
+const MAX_DEPTH = 20_000;
 
 /**
  * Encodes and checks the arguments of a client's methods, when they are called. An argument that cannot be used
@@ -35,7 +39,7 @@ export class ArgumentEncoder {
    */
   encode(argument: string, body: unknown): string {
     const report = (problem: string) => this.#report(`${argument} ${problem}`);
-    return JSON.stringify(body, function (this: Record<string, unknown>, field: string, value: unknown) {
+    function check(this: Record<string, unknown>, field: string, value: unknown): unknown {
       if (typeof value === 'number' && !Number.isFinite(value))
         throw new TypeError(`JSON has no ${value}: write it as a text, '${value}', or as null`);
       const type = findLostType(value, this[field], this);
@@ -46,7 +50,8 @@ export class ArgumentEncoder {
         report(`has the type ${type} in ${place}, which JSON does not keep: ${advice}`);
       }
       return value;
-    });
+    }
+    return stringifyDeep(body, check, MAX_DEPTH);
   }
 
   /** Returns a value as it will be stored, for a request that is sent later. */

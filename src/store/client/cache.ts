@@ -1,3 +1,4 @@
+import { stringifyDeep } from '../../base/lib/json.ts';
 import { Lru } from '../../base/lib/lru.ts';
 import type { Level } from '../../base/model/operation.ts';
 import type { Coherence } from '../node/cache/cache-settings.ts';
@@ -106,7 +107,7 @@ export class Cache {
       }
       newEntry = {
         answer: { ...answer, body: undefined },
-        bodyJson: JSON.stringify(answer.body),
+        bodyJson: stringifyDeep(answer.body),
         requestedAt,
       };
       return answer;
@@ -152,7 +153,7 @@ export class Cache {
       this.#options.coherence === 'update' && !isDeleted && isNewerVersion(version, entry.answer.version);
     if (!isUpdate) return void this.#entries.delete(key);
     const { body } = restoreAnswer(entry);
-    const bodyJson = JSON.stringify({ ...(body as object), value });
+    const bodyJson = stringifyDeep({ ...(body as object), value });
     // A watch event does not report the expiry.
     this.#store(key, { ...entry, answer: { ...entry.answer, etag, version, expires: undefined }, bodyJson });
   }

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { hostname } from 'node:os';
+import { stringifyDeep } from '../../base/lib/json.ts';
 import type { Answer } from './answer.ts';
 import { AtomicError, type SendRepeatable, toAtomicError } from './atomic-request.ts';
 import { UnansweredError, UnreachableError } from './errors.ts';
@@ -91,7 +92,7 @@ export class LockWait {
     return this.#send({
       ...createLockRequest('POST', this.#name),
       idempotencyKey: this.#idempotencyKey,
-      body: () => JSON.stringify({ ...this.#fields, wait_ms: getWaitMs() }),
+      body: () => stringifyDeep({ ...this.#fields, wait_ms: getWaitMs() }),
       waitMs: getWaitMs(),
       signal,
     });
@@ -152,7 +153,7 @@ export async function* observeLock<Value>(
   yield last;
   for await (const { value } of watch()) {
     const holder = toHolder(value);
-    if (JSON.stringify(holder) === JSON.stringify(last)) continue;
+    if (stringifyDeep(holder) === stringifyDeep(last)) continue;
     last = holder;
     yield holder;
   }

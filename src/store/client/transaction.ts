@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { stringifyDeep } from '../../base/lib/json.ts';
 import type { Answer } from './answer.ts';
 import type { ArgumentEncoder } from './arguments.ts';
 import { LockLostError, type SendRepeatable, toAtomicError } from './atomic-request.ts';
@@ -182,7 +183,8 @@ class OptimisticTransaction implements Transaction {
     const written = this.#writes.get(key);
     if (written === undefined && !this.#reads.has(key)) this.#reads.set(key, this.#read(key));
     // A copy, so that changing it changes neither a later read nor a write.
-    return structuredClone((written ?? (await this.#reads.get(key)))?.value) as Value | undefined;
+    const value = (written ?? (await this.#reads.get(key)))?.value;
+    return value === undefined ? undefined : (JSON.parse(stringifyDeep(value)) as Value);
   }
 
   put(key: string, value: unknown, { ttlMs, ...others }: { readonly ttlMs?: number | undefined } = {}): void {

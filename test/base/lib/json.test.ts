@@ -13,6 +13,20 @@ test('a value that overflows JSON.stringify is serialized as a shallow one would
   t.true(stringifyDeep({ absent: undefined, deep: JSON.parse(json) }) === `{"deep":${json}}`);
 });
 
+const nest = (value: unknown) => Array.from({ length: 8_000 }).reduce((inner) => ({ 0: inner }), value);
+
+test('in a deep value, a replacer and what JSON lacks work as in a shallow one', (t) => {
+  const shared = { valueOf: 1, toJSON: 2 };
+  const value = [undefined, new Array(2), new Date(0), Object('text'), { f: () => 1, n: 1 }, shared, shared];
+  for (const replacer of [undefined, (name: string, member: unknown) => (name === 'n' ? [2] : member)])
+    t.is(stringifyDeep(nest(value), replacer).slice(5 * 8_000, -8_000), JSON.stringify(value, replacer));
+});
+
+test('an endless value is refused at the given depth', (t) => {
+  const endless = { toJSON: () => ({ 0: endless }) };
+  t.throws(() => stringifyDeep(endless, undefined, 20_000), { message: /contains itself/ });
+});
+
 test('the depth of JSON does not count brackets in strings', (t) => {
   for (const value of [
     ['\\', '"[[', { '{': '\\"[' }],

@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ExecutionContext } from 'ava';
 import test from 'ava';
+import { stringifyDeep } from '../../../src/base/lib/json.ts';
 import { Client } from '../../../src/store/client/client.ts';
 import { UnreachableError } from '../../../src/store/client/errors.ts';
 import { LockWait } from '../../../src/store/client/lock.ts';
@@ -136,4 +137,11 @@ test('an acquisition stays unknown after a request of unknown fate, until anothe
   t.is(await getOutcome([503, 'unknown'], [503, 'failed']), 'unknown');
   t.is(await getOutcome([503, 'unknown'], [0]), 'unknown');
   t.is(await getOutcome([503, 'unknown'], [409]), 'failed');
+});
+
+test.serial('a transaction writes and reads the deepest value', async (t) => {
+  const { client } = await open(t);
+  const json = `${'{"0":'.repeat(10_000)}1${'}'.repeat(10_000)}`;
+  await client.transact((tx) => tx.put('k', JSON.parse(json)));
+  t.true(stringifyDeep(await client.transact((tx) => tx.get('k'))) === json);
 });

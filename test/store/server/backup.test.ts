@@ -85,6 +85,19 @@ test.serial('a snapshot of a running or stopped node can be restored to another 
   t.regex(await run('snapshot', 'x', '--data', 'n3'), /^3: n3 holds no data of a node/);
 });
 
+test.serial('the deepest value can be restored to a running node, and saved again', async (t) => {
+  const folder = temporaryFolder(t);
+  const json = `${'{"0":'.repeat(10_000)}1${'}'.repeat(10_000)}`;
+  const key = { key: 'k', value: JSON.parse(json) };
+  await writeSnapshot(join(folder, 'saved'), [[key, { ...key, txn: true }]], () => {}, 2);
+  const { address } = await openLoneServer(t);
+  for (const words of ['restore saved --only-absent', 'restore saved', 'snapshot again']) {
+    const { status, stdout, stderr } = await follow([...words.split(' '), '--at', address], folder);
+    t.regex(`${status} ${stdout}`, /^0 \w+: 2 keys/, stderr);
+  }
+  t.is(readFileSync(join(folder, 'again'), 'utf8').split(json).length, 3);
+});
+
 test.serial('a restore that fails on one key reports the reason, and how many keys it wrote', async (t) => {
   const folder = temporaryFolder(t);
   const smallKeys = Array.from({ length: 99 }, (_, index) => ({ key: `k${index}`, value: index }));

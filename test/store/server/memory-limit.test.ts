@@ -151,6 +151,20 @@ test('a --max-memory that fits only with the young generation starts, with a war
   t.regex(node.output, /--max-memory exceeds the 32 MB that the heap of Node allows/);
 });
 
+test('a node with a small heap refuses a megabyte of nested lists', async (t) => {
+  const address = `127.0.0.1:${await freePorts(1)}`;
+  const node = new Running(['serve', '--listen', address, '--replicas', '1', '--storage', 'memory'], {
+    NODE_OPTIONS: '--max-old-space-size=48',
+  });
+  t.teardown(() => node.stop('SIGKILL'));
+  await node.says('listening');
+  const value = `${'['.repeat(500_000)}${']'.repeat(500_000)}`;
+  for (const path of ['kv', 'txn/kv']) {
+    const { status, body } = await send('PUT', `http://${address}/${path}/k`, `{"value":${value}}`);
+    t.regex(`${status} ${body}`, /^400 .*nested too deeply/);
+  }
+});
+
 test('a --max-memory beyond the heap of Node is refused with what to do', async (t) => {
   const node = new Running(['serve', '--max-memory', '9000GB']);
   t.is(await node.ended, 3);

@@ -1,11 +1,15 @@
 import { isUtf8 } from 'node:buffer';
 import type { IncomingMessage } from 'node:http';
 import { brotliDecompress, gunzip, inflate } from 'node:zlib';
+import { isDeeperThan } from '../../../base/lib/json.ts';
 import { getErrorCode, getErrorMessage } from '../error-details.ts';
+import { LIMITS } from '../limits.ts';
 import { badRequest, Problem } from './problem.ts';
 
 /** Allowance for the JSON around the value in a write's body. */
 const ENVELOPE_BYTES = 1_024;
+/** The levels around a value in the body of a transaction. */
+const ENVELOPE_DEPTH = 3;
 const MAX_ADMIN_BODY_BYTES = 4_096;
 
 /** The size limit of a body, and the detail of the 413 response beyond it. */
@@ -90,9 +94,19 @@ function readBytes(request: IncomingMessage, limit: BodyLimit): Promise<Buffer> 
 
 /** Parses a request body as JSON. Throws a 400 `Problem` with the parser's message on a syntax error. */
 export function parseJson(text: string): unknown {
+  // Parsing and serializing a megabyte of brackets could exhaust a small heap.
+  checkDepth(text, ENVELOPE_DEPTH);
   try {
     return JSON.parse(text);
   } catch (error) {
     throw badRequest(`the body is not valid JSON: ${getErrorMessage(error)}`);
   }
+}
+
+/** Throws a 400 `Problem` if a value has too many levels. */
+export function checkDepth(json: string, envelopeDepth = 0): void {
+  if (isDeeperThan(json, LIMITS.valueDepth + envelopeDepth))
+    throw badRequest(
+      `the value is nested too deeply: it may have ${LIMITS.valueDepth} levels; write it as a text`,
+    );
 }

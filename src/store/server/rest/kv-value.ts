@@ -1,6 +1,5 @@
-import { isDeeperThan, stringifyDeep } from '../../../base/lib/json.ts';
-import { LIMITS } from '../limits.ts';
-import { parseJson } from './body.ts';
+import { stringifyDeep } from '../../../base/lib/json.ts';
+import { checkDepth, parseJson } from './body.ts';
 import { findLossyNumber } from './lossy-number.ts';
 import { exceedsBytes } from './parameters.ts';
 import { badRequest, Problem } from './problem.ts';
@@ -45,8 +44,6 @@ export function rejectLossyNumbers(json: string): void {
 
 export function serializeValue(value: unknown): string {
   const json = stringifyDeep(value);
-  if (!isDeeperThan(json, LIMITS.valueDepth)) return json;
-  throw badRequest(
-    `the value is nested too deeply: it may have ${LIMITS.valueDepth} levels; write it as a text`,
-  );
+  checkDepth(json);
+  return json;
 }
