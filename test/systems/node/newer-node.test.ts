@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import crypto from 'node:crypto';
 import { writeFileSync } from 'node:fs';
+import http from 'node:http';
 import { isBuiltin } from 'node:module';
 import { join } from 'node:path';
 import util from 'node:util';
@@ -135,11 +136,23 @@ await simulate({ services: { app: { file: 'app.mjs' } }, folder: '.', seeds: 1 }
 for (const callback of callbacks) setImmediate(callback);
 setTimeout(() => { throw new Error('the own error'); }, 50);`;
   writeFileSync(join(cwd, 'main.mjs'), script);
-  t.regex(
-    spawnSync(process.execPath, ['main.mjs'], { cwd, encoding: 'utf8' }).stderr,
-    /^Error: the own error/m,
-  );
+  const { stderr } = spawnSync(process.execPath, ['main.mjs'], { cwd, encoding: 'utf8' });
+  t.regex(stderr, /^Error: the own error/m);
+  t.deepEqual(stderr.match(/(?<=threw after its run had ended.*\n)\w+/g), ['TypeError']);
 });
+
+if ('setGlobalProxyFromEnv' in http)
+  test('a service that sets a proxy is warned that its requests bypass it', async (t) => {
+    const app = `import http from 'node:http';
+http.setGlobalProxyFromEnv()();
+console.log('no proxy');
+process.env.HTTP_PROXY = 'http://proxy:3128';
+http.setGlobalProxyFromEnv()();`;
+    t.deepEqual(
+      (await print(t, app)).map((line) => line.split(',')[0]),
+      ['no proxy', 'http.setGlobalProxyFromEnv has no effect'],
+    );
+  });
 
 test("a failed test that quotes a service's stack is not taken for a late callback", (t) => {
   const cwd = temporaryFolder(t);

@@ -1,4 +1,5 @@
 import http from 'node:http';
+import type { ModuleContext } from '../modules/module-context.ts';
 import { ProcessClass } from '../modules/process-class.ts';
 import { connect } from '../net/net-module.ts';
 import { SimulatedServer } from '../net/server.ts';
@@ -9,6 +10,10 @@ import { ServiceProcess } from '../process/service-process.ts';
 import { type HttpSocket, ServerConnections } from './server-connections.ts';
 
 type Arguments = readonly unknown[];
+
+const PROXY_VARIABLES = ['http_proxy', 'HTTP_PROXY', 'https_proxy', 'HTTPS_PROXY'];
+const PROXY_WARNING =
+  'http.setGlobalProxyFromEnv has no effect, so requests bypass the proxy: to test it, use command: node FILE';
 
 let lastDate = { second: Number.NaN, text: '' };
 
@@ -139,7 +144,7 @@ function createClasses(AgentClass: typeof HttpAgent, globalAgent: HttpAgent, get
 }
 
 /** Creates the `http` or `https` module of a simulated process: Node's own, running on simulated sockets. */
-export function createHttp(AgentClass: typeof HttpAgent): object {
+export function createHttp(AgentClass: typeof HttpAgent, { process, requireBuiltin }: ModuleContext): object {
   // The same options as Node's global agent.
   const globalAgent = new AgentClass({ keepAlive: true, timeout: 5_000 });
   // A program may replace the global agent.
@@ -153,12 +158,17 @@ export function createHttp(AgentClass: typeof HttpAgent): object {
     clientRequest.end();
     return clientRequest;
   };
+  // Node's own would read the real environment, and change the real agents.
+  const setGlobalProxyFromEnv = (env = (requireBuiltin('process') as NodeJS.Process).env): (() => void) => {
+    if (PROXY_VARIABLES.some((name) => env[name]))
+      process.kernel.recordOnce({ kind: 'warned', text: PROXY_WARNING });
+    return () => {};
+  };
   const module = {
     ...http,
     // Node's own would connect over the real network.
     WebSocket: undefined,
-    // Node's own would read the real environment, and change the real agents.
-    ...('setGlobalProxyFromEnv' in http && { setGlobalProxyFromEnv: () => () => {} }),
+    ...('setGlobalProxyFromEnv' in http && { setGlobalProxyFromEnv }),
     createServer: (...args: Arguments) =>
       new classes.Server.current(...withResponseClass(args, classes.ServerResponse.current)),
     globalAgent,
