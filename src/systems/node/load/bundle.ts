@@ -171,9 +171,9 @@ function findProjectFolder(serviceFolder: string): string {
 }
 
 /** Returns the absolute paths of all files in a source map. */
-function listSourceFiles(map: string): readonly string[] {
+export function listSourceFiles(map: string, root = ''): readonly string[] {
   const { sources } = JSON.parse(map) as { readonly sources: readonly string[] };
-  return sources.map((source) => resolve(source));
+  return sources.map((source) => resolve(root, source));
 }
 
 /** esbuild follows links, and adds an extension or `index.js` to the path of the entry. */

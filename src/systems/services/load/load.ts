@@ -22,7 +22,7 @@ import { isCleanExit } from '../../native/program-end.ts';
 import type { StartServer } from '../../native/server-program.ts';
 import { checkCrashForShortage } from '../../native/shortage.ts';
 import type { ProtoDefinitions } from '../../node/codecs/read-proto.ts';
-import { type BundledService, bundleService } from '../../node/load/bundle.ts';
+import { type BundledService, bundleService, listSourceFiles } from '../../node/load/bundle.ts';
 import { loadBundle } from '../../node/load/compile.ts';
 import { SourceLocator } from '../../node/load/source-locator.ts';
 import { ServiceProcess } from '../../node/process/service-process.ts';
@@ -93,11 +93,8 @@ export function bundleServices(scenarioFile: string, declaredPlans: readonly Pro
 
 /** Returns the source files of the `file` services and of the adapter in a result of `bundleServices`. */
 export function listServiceSources(bundleJson: string): readonly string[] {
-  return Object.values((JSON.parse(bundleJson) as ServicesBundle).scripts).flatMap(
-    ({ map, sourceRoot = '' }) =>
-      (JSON.parse(map) as { readonly sources: readonly string[] }).sources.map((path) =>
-        resolve(sourceRoot, path),
-      ),
+  return Object.values((JSON.parse(bundleJson) as ServicesBundle).scripts).flatMap(({ map, sourceRoot }) =>
+    listSourceFiles(map, sourceRoot),
   );
 }
 
