@@ -152,10 +152,9 @@ export const MIN_STALL_MS = 4000;
  */
 export function measureStall({ responses }: Observation): number {
   const ended = responses.flatMap((response) => response ?? []).sort((a, b) => a.durationMs - b.durationMs);
-  const stalls = ended.map((response, index) => {
-    const isFatal = ended.slice(index).some(reportsError);
-    return isFatal ? response.durationMs - (ended[index - 1]?.durationMs ?? 0) : 0;
-  });
+  const stalls = ended
+    .slice(0, ended.findLastIndex(reportsError) + 1)
+    .map(({ durationMs }, index) => durationMs - (ended[index - 1]?.durationMs ?? 0));
   return Math.max(0, ...stalls);
 }
 

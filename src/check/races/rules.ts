@@ -182,7 +182,7 @@ export const RULES = defineRules([
     name: 'overload',
     verdict: 'mild',
     reason:
-      'Fewer requests succeed in a burst than when they are sent one after the other. The rule does not apply if all requests wait 4 s longer than they take together in turn, as in a deadlock.',
+      'Fewer requests succeed in a burst than when they are sent one after the other. The rule does not apply if no request ends for 4 s longer than all of them take in turn, as in a deadlock.',
     excuses: (one) => one.kind === 'successes' && one.count < one.rightCount && one.stallMs === undefined,
   },
   {
