@@ -70,7 +70,8 @@ function describeSearch({ subject, points }: Search, hasFailed: boolean): string
     'others in grade.json',
   );
   return [
-    `${subject} at ${tried.length} of ${formatCount(points.length, 'crash point')}`,
+    subject,
+    `${tried.length} of ${formatCount(points.length, 'crash point was', 'crash points were')} tried`,
     partialCount > 0 && `at ${partialCount} of these, only some hosts had reached the point`,
     begunCount > 0 &&
       `${formatCount(begunCount, 'more point has', 'more points have')} disk states that were not tried`,

@@ -37,8 +37,11 @@ async function gradeAction(swarm, { action = 'compact', results = {}, options = 
 test('an action gets one kill, and then each promised crash until every call is tried', async (t) => {
   const { plans, remarks, row } = await gradeAction('faults: [kill, crash]');
   t.deepEqual(plans, ['[kill] 0', '[kill] 2', '[kill] 2', '[crash] 2', '[crash] 2']);
-  t.true(remarks.includes('during the action compact, hosts are killed at 2 of 2 crash points'));
-  t.regex(remarks.join('\n'), /hosts lose power at 0 of 2 crash points;.*; 2 of 2 calls had a crash$/m);
+  t.true(remarks.includes('during the action compact, hosts are killed; 2 of 2 crash points were tried'));
+  t.regex(
+    remarks.join('\n'),
+    /hosts lose power; 0 of 2 crash points were tried;.*; 2 of 2 calls had a crash$/m,
+  );
   t.deepEqual(row['action-compact'].crashPoints.calls, { tried: ['truncate log', 'sync log'], untried: [] });
 });
 
@@ -144,5 +147,6 @@ test('an action that fails while a host is down leaves its cells decided, and ge
 test('a host is killed without any action before an action could be blamed for that', async (t) => {
   const order: string[] = [];
   await gradeAction('faults: [kill]', { options: { onBegin: (row) => order.push(row.situation.name) } });
+  t.true(order.includes('kill'));
   t.true(order.indexOf('kill') < order.indexOf('action-compact'));
 });

@@ -93,7 +93,10 @@ test('a row goes on with its crash points while it makes progress, and names tho
   const crashPoints = [point('a', all), point('b', all, false), point('c', ['lost'])];
   const { row, remarks } = await grade({ 'crash-all': { crashPoints, mappedFiles: ['data.mdb'] } });
   t.like(row['crash-all'], { runs: 2, crashPoints: { tried: ['a', 'b'], partial: ['b'], untried: ['c'] } });
-  t.regex(remarks.join(), /at 2 of 3 crash points; at 1 of these, only some hosts.*mapping of data.mdb/);
+  t.regex(
+    remarks.join(),
+    /; 2 of 3 crash points were tried; at 1 of these, only some hosts.*mapping of data.mdb/,
+  );
 });
 
 test('the rows share their crash points but not their tries, and name a rename that is left', async (t) => {

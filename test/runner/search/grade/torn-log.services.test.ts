@@ -91,6 +91,6 @@ test.serial('the report says if a log has stayed too short to be torn', async (t
 test.serial('a kill tears no write, and leaves no point untried for that', async (t) => {
   const { status, text } = await grade(t, {}, { load: 'valueSize: 700', row: 'kill-all' });
   t.is(status, 0);
-  t.regex(text, /at (\d+) of \1 crash points/);
+  t.regex(text, /; (\d+) of \1 crash points were tried/);
   t.notRegex(text, /torn/);
 });
