@@ -172,7 +172,7 @@ for (const [what, args, expected, message] of COMMANDS) {
   });
 }
 
-test('without arguments, the program prints five commands to try, which work', async (t) => {
+test('without arguments, the program prints five commands to try, and the first one passes', async (t) => {
   const folder = temporaryFolder(t);
   const { status, stdout, stderr } = await follow([], folder);
   t.deepEqual([status, stdout], [64, '']);

@@ -29,7 +29,8 @@ const startWorker = (t: ExecutionContext, cwd: string, url: string) =>
   start(t, cwd, 'worker', '--queue', url, '--workers', '1', '--lease', '2s');
 
 async function until(condition: () => boolean): Promise<void> {
-  while (!condition()) await pause(10);
+  const signal = AbortSignal.timeout(120_000);
+  while (!condition()) await pause(10, undefined, { signal });
 }
 
 const STORE = `const values = new Map();
@@ -103,8 +104,9 @@ clients: { user: { command: "true" } }`;
     for (const name of names) startWorker(t, copy({ [name]: ';' }), url);
     await until(() => names.every((name) => search.output.stderr.includes(`its ${name} is another one`)));
     startWorker(t, copy({ '.env': 'A=1', 'notes.js': ';' }), url);
-    await search.closed;
+    const [status] = await search.closed;
     t.is(search.output.stderr.match(/takes no part/g)?.length, 2);
-    t.regex(search.output.stdout, /\S/);
+    // The third worker has made the run, whose client talks to nobody.
+    t.regex(`${status} ${search.output.stdout}`, /^2 .* 1 run: .*undecided: user1 reaches no service/s);
   },
 );

@@ -1,8 +1,8 @@
 import test from 'ava';
 import { formatScenario } from '../../../src/runner/open/parse/format-scenario.ts';
 import { IS_SOAK } from '../../soak.ts';
-import { runCluster } from '../../systems/services/small-cluster.ts';
-import { RESTART, runHooked } from '../baseline/hooked-store.ts';
+import { loadCluster, runCluster } from '../../systems/services/small-cluster.ts';
+import { formatHooked, RESTART, runHooked } from '../baseline/hooked-store.ts';
 
 /** `hub` has the data, so a request costs the same with any number of hosts. */
 const FILES = {
@@ -97,4 +97,12 @@ test('a follower that denies one key and redirects all others is found', async (
     t.regex(unmet, /^convergence broken/);
     t.is(tested.sampledKeys, undefined);
   }
+});
+
+test('rounds batch their final reads, unless the scenario has batches: never', (t) => {
+  const readBatches = (network: string) => {
+    const text = formatHooked({ rest: `swarm: { rounds: 1, failover: 1000 }\nnetwork: { ${network} }` });
+    return loadCluster(t, text, { 'store.js': '' }).build(1).network.batches;
+  };
+  t.deepEqual(['', 'batches: never'].map(readBatches), ['final-reads', undefined]);
 });
