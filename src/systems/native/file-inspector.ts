@@ -6,6 +6,7 @@ import type { FileInspector } from '../../sim/kernel/disk/disk-reporter.ts';
 import type { RealHost } from './real-host.ts';
 import { changesContent, type FileChange } from './undo-log.ts';
 
+/** Only this much of one write or mapped file is searched for values. */
 export const MAX_READ_BYTES = 16 << 20;
 
 export class RealFileInspector implements FileInspector<FileChange> {
