@@ -48,9 +48,9 @@ export const REAL_SUITES = SUITES.map(({ name }) => name).filter(
 );
 
 /** Both limits are compared with `times.tsv`, so scale them if a faster or slower machine records it. */
-const MAX_QUICK_CPU_MS = 500;
+const MAX_QUICK_CPU_MS = 300;
 /** A longer batch could be left to one core at the end. Each further batch loads the simulator, in 2 to 3 s of CPU time. */
-const MAX_BATCH_MS = 300_000;
+const MAX_BATCH_MS = 200_000;
 
 /** The name of a file decides, as in `follow.cli.test.ts`, or else its folder, or else its cost. */
 export function findSuite(file: string, costs: Costs): Suite {

@@ -21,9 +21,9 @@ test('the suites of CI run each test file once, whether or not the table has it'
 
 test('a file that only computes is slow above half a second of CPU time', (t) => {
   const find = (file: string, cpu: number) => findSuite(file, new Map([[file, { cpu, elapsed: 9000 }]])).name;
-  t.is(find('test/base/a.test.ts', 500), 'computing');
-  t.is(find('test/base/a.test.ts', 501), 'slow');
-  t.is(find('test/cli/a.test.ts', 501), 'cli');
+  t.is(find('test/base/a.test.ts', 300), 'computing');
+  t.is(find('test/base/a.test.ts', 301), 'slow');
+  t.is(find('test/cli/a.test.ts', 301), 'cli');
 });
 
 test('the record of a run replaces the figures of its files, and deleted files leave the table', (t) => {
