@@ -19,7 +19,7 @@ test('the suites of CI run each test file once, whether or not the table has it'
   }
 });
 
-test('a file that only computes is slow above half a second of CPU time', (t) => {
+test('a file that only computes is slow above 0.3 s of CPU time', (t) => {
   const find = (file: string, cpu: number) => findSuite(file, new Map([[file, { cpu, elapsed: 9000 }]])).name;
   t.is(find('test/base/a.test.ts', 300), 'computing');
   t.is(find('test/base/a.test.ts', 301), 'slow');
