@@ -74,10 +74,10 @@ function describeSearch({ subject, points }: Search, hasFailed: boolean): string
     `${tried.length} of ${formatCount(points.length, 'crash point was', 'crash points were')} tried`,
     partialCount > 0 && `at ${partialCount} of these, only some hosts had reached the point`,
     begunCount > 0 &&
-      `${formatCount(begunCount, 'more point has', 'more points have')} disk states that were not tried`,
+      `${begunCount} of the others ${begunCount === 1 ? 'was' : 'were'} tried with only some disk states`,
     tried.length < points.length &&
       !hasFailed &&
-      `${calls.tried.length} of ${formatCount(calls.tried.length + calls.untried.length, 'call')} had a crash`,
+      `${calls.tried.length} of ${formatCount(calls.tried.length + calls.untried.length, 'file call')} had a crash`,
     names && !hasFailed && `not tried: ${names}`,
   ]
     .filter(Boolean)

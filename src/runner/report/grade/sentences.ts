@@ -59,7 +59,10 @@ function describeUptime({ uptimeMs }: StoreTable): string {
 /** A pass must not hide the failures beside it. */
 export function describeUnpromised({ verdict, failures, promisingLines }: StoreTable): readonly string[] {
   const count = failures.filter(({ promised, expected }) => !promised && !expected).length;
-  const advice = promisingLines.length > 0 ? `; to promise more, write ${joinWithAnd(promisingLines)}` : '';
+  const advice =
+    promisingLines.length > 0
+      ? `; to let such failures fail the grading, write ${joinWithAnd(promisingLines)}`
+      : '';
   return verdict === 'passed' && count > 0
     ? [`${formatCount(count, 'failure breaks', 'failures break')} no promise${advice}`]
     : [];

@@ -113,7 +113,7 @@ function formatLead(
 ): string {
   const { name, names, time } = createWording(scenario);
   const server = findServer(reply);
-  const write = `${call.kind === 'requested' ? `the write to ${call.operation.key}` : 'a write'} is acknowledged${server ? ` by ${name(server)}` : ''} at ${time(reply?.tick ?? call.tick)}`;
+  const write = `${call.kind === 'requested' ? `the write to ${call.operation.key}` : 'a write'} is acknowledged${server ? ` by ${name(server)}` : ''} (received at ${time(reply?.tick ?? call.tick)})`;
   if (loss) return `${write}; ${name(host)} loses its copy at ${time(loss.tick)}`;
   // That a host has the value in a file says nothing about who is to blame.
   const reads = events.filter((event) => event.kind === 'replied' && event !== reply);

@@ -81,7 +81,7 @@ test('if both synced copies survive, the loss of the third is no headline, and n
     /^db3 +written to log, not synced +gone at .*\ndb1 and db2 +synced to log +last seen in log$/,
   );
   t.is(summary, 'an acknowledged write is lost');
-  t.regex(decisiveStep, /acknowledged by db1 at \d+ ms; at \d+ ms a read at db1 misses it$/);
+  t.regex(decisiveStep, /acknowledged by db1 \(received at \d+ ms\); at \d+ ms a read at db1 misses it$/);
   t.regex(inspected.text, /^a read of \w+ at db1 finds no value/);
 });
 

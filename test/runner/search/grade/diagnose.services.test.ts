@@ -163,7 +163,7 @@ test('a write that stays in a file leads to the read that misses it, and blames 
   });
   t.regex(
     diagnose(failures[0]).decisiveStep,
-    /the write to k\w+ is acknowledged by db1 at \d+ ms; at \d+ ms a read at db1 misses it$/,
+    /the write to k\w+ is acknowledged by db1 \(received at \d+ ms\); at \d+ ms a read at db1 misses it$/,
   );
 });
 

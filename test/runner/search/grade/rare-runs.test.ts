@@ -40,7 +40,7 @@ test('an action gets one kill, and then each promised crash until every call is 
   t.true(remarks.includes('during the action compact, hosts are killed; 2 of 2 crash points were tried'));
   t.regex(
     remarks.join('\n'),
-    /hosts lose power; 0 of 2 crash points were tried;.*; 2 of 2 calls had a crash$/m,
+    /hosts lose power; 0 of 2 crash points were tried;.*; 2 of 2 file calls had a crash$/m,
   );
   t.deepEqual(row['action-compact'].crashPoints.calls, { tried: ['truncate log', 'sync log'], untried: [] });
 });
