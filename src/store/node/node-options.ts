@@ -24,10 +24,7 @@ export interface NodeOptions {
   readonly introducers: readonly NodeId[];
   /** The initial ring owners, used with `agreedRing`. Must be the same on all nodes of a cluster. */
   readonly founders?: readonly Pick<Owner, 'id' | 'seat'>[];
-  /**
-   * The `Epoch.cluster` that `ClusterEntry` has chosen. Flight records up to 0.6.0 and most scenarios have none, and keep
-   * their runs: it follows from the founders, only writes wait for `expectedOwners`, and `one` reads from joining nodes.
-   */
+  /** The `Epoch.cluster` that `ClusterEntry` has drawn for a single founder. Several founders derive it from their IDs. */
   readonly ring?: string | undefined;
   /** Set if the node keeps the cluster's time. Otherwise its date follows its own clock. */
   readonly time?: TimeAtStart | undefined;

@@ -90,8 +90,8 @@ export interface Settings extends CacheSettings, Protections {
   /** How long a joining node may be down before its ring change is rolled back. */
   readonly joinPatienceTicks: Ticks;
   /**
-   * The number of owners, including joining ones, that a new ring needs before it accepts writes above level
-   * `one`. With 1, writes are accepted immediately.
+   * The number of owners, including joining ones, that a new ring needs before it answers any request. With 1,
+   * it answers at once.
    */
   readonly expectedOwners: number;
   /** The number of ring tokens (virtual nodes) per unit of a node's weight. */

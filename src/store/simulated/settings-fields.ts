@@ -148,7 +148,7 @@ const FIELDS = {
   expectedOwners: count(
     1,
     10_000,
-    'number of nodes, including joining ones, that a new ring needs before it accepts writes',
+    'number of nodes, including joining ones, that a new ring needs before it serves',
   ),
   offersAtOnce: count(
     1,

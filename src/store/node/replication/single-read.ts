@@ -25,12 +25,9 @@ export class SingleReads {
   readonly #id: NodeId;
   readonly #settings: Settings;
   readonly #view: RingView;
-  readonly #asksJoiningNodes: boolean;
   readonly #pending = new Map<RequestId, PendingRead>();
 
-  /** @param asksJoiningNodes whether to read from replicas that may have no records yet, as versions up to 0.6.0 do */
-  constructor(id: NodeId, settings: Settings, view: RingView, asksJoiningNodes: boolean) {
-    this.#asksJoiningNodes = asksJoiningNodes;
+  constructor(id: NodeId, settings: Settings, view: RingView) {
     this.#id = id;
     this.#settings = settings;
     this.#view = view;
@@ -60,9 +57,8 @@ export class SingleReads {
   }
 
   #sortReplicas({ key }: Operation): readonly NodeId[] {
-    const replicas = this.#asksJoiningNodes
-      ? this.#view.getReplicas(key)
-      : (this.#view.getReplicaSets(key)[0]?.replicas ?? []);
+    // The replicas of a pending change may have no records yet.
+    const replicas = this.#view.getReplicaSets(key)[0]?.replicas ?? [];
     return sortForReading(replicas, this.#id, (node) => this.#view.isSuspected(node));
   }
 
