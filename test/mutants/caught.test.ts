@@ -12,6 +12,8 @@ const quick: readonly (readonly [mutant: string, report: RegExp, hunt?: string])
   ['own-clock-suffices', /^expiry: a value that expired early$/],
   ['listed-from-one-replica', /^register: not linearizable/],
   ['hidden-by-one-tombstone', /^register: not linearizable/],
+  ['batch-ignores-earlier-writes', /^register: not linearizable/, 'crowded key'],
+  ['sent-batch-forgotten', /^register: not linearizable/, 'crowded key'],
   ['surplus-kept', /^exact-replicas: a surplus copy$/],
   ['partial-write-failed', /^one-outcome: answered as failed/],
   ['acknowledged-before-durable', /^acknowledged-writes: lost$|^register: not linearizable/],

@@ -68,6 +68,7 @@ export const SUBJECTS: readonly Subject[] = [
     mutants: CONSISTENCY_MUTANTS,
     hunts: [
       COMPETING_BALLOTS,
+      readHunt('crowded key'),
       INTERLEAVED_ROUNDS,
       readHunt('atomic registers'),
       MIXED_LEVELS,

@@ -3,6 +3,7 @@ import { listRequestAndReply } from '../../check/trace/trace-index.ts';
 import type { Judgement } from '../../check/trace/witness.ts';
 import { broken, holds, vacuous } from '../../check/verdict.ts';
 import type { StoreRequest, StoreTrace } from './store-trace.ts';
+import { compareVersions } from './writes.ts';
 
 export interface IdempotencyOptions {
   /** How long the store must remember a write, also of a key that was deleted since. */
@@ -19,7 +20,7 @@ export function checkIdempotency(trace: StoreTrace, { memoryTicks }: Idempotency
   );
   const seen = formatCount(repeats.length, 'repeated write');
   for (const repeat of repeats) {
-    const kind = findViolation(repeat);
+    const kind = findViolation(repeat, repeat.original);
     if (kind === undefined) continue;
     const why = `operation ${repeat.id} repeats operation ${repeat.original.id}: ${kind}`;
     const events = [repeat.original, repeat].flatMap(listRequestAndReply);
@@ -33,8 +34,15 @@ function getLastTick({ replied }: StoreRequest, { lastTick }: StoreTrace): numbe
   return replied[0]?.event.tick ?? lastTick;
 }
 
-function findViolation({ replicaResults, replied }: StoreRequest): string | undefined {
-  if (replicaResults.some(({ note }) => note.success && note.verb !== 'read'))
+function findViolation(
+  { replicaResults, replied, decided }: StoreRequest,
+  original: StoreRequest,
+): string | undefined {
+  // A write that a later one of its batch has replaced reaches no replica, and shows only by its new version.
+  const [version, firstVersion] = [decided[0]?.note.version, original.decided[0]?.note.version];
+  const hasNewVersion =
+    version !== undefined && firstVersion !== undefined && compareVersions(version, firstVersion) !== 0;
+  if (hasNewVersion || replicaResults.some(({ note }) => note.success && note.verb !== 'read'))
     return 'a write was applied twice';
   const outcome = replied[0]?.event.outcome;
   const isRefused = outcome?.kind === 'failed' && outcome.reason !== 'unavailable';

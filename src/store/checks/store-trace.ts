@@ -71,6 +71,8 @@ export class StoreTrace extends TraceIndex {
         return;
       case 'operation-decided':
         this.#getRequest(note.request).decided.push({ position, event, note });
+        if (note.batchOf !== undefined)
+          this.#shareResults(this.#getRequest(note.batchOf), this.#getRequest(note.request));
         return;
       case 'record-expired':
         this.expiredRecords.push({ position, event, note });
@@ -90,6 +92,17 @@ export class StoreTrace extends TraceIndex {
       default:
         super.addNote(position, event);
     }
+  }
+
+  /**
+   * The replicas name one request of a batch. For another member, their results count from when it was requested,
+   * and show only that they hold a record which includes it.
+   */
+  #shareResults(named: StoreRequest, member: StoreRequest): void {
+    const start = member.requested[0]?.position ?? 0;
+    for (const result of named.replicaResults)
+      if (result.position > start)
+        member.replicaResults.push({ ...result, note: { ...result.note, verb: 'read' } });
   }
 
   protected override createRequest(id: RequestId): StoreRequest {

@@ -3,8 +3,8 @@ import type { Timer } from '../../base/lib/numbers.ts';
 export type { Timer } from '../../base/lib/numbers.ts';
 
 /**
- * How timers are numbered, and named in traces. Any change of this list changes the digests of all runs, so unrelated
- * timers may share a purpose.
+ * How timers are numbered, and named in traces. Flight records store these numbers, so the list is fixed, and
+ * unrelated timers share a purpose.
  */
 const PURPOSES = [
   'join',
@@ -47,6 +47,7 @@ export const TIMERS = {
   leases: createTimerId('operation', -1),
   resend: createTimerId('register', -1),
   forgetReplies: createTimerId('register', -2),
+  turns: createTimerId('register', -3),
 } as const;
 
 /** The timer for the next gossip round. */

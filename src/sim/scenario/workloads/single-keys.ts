@@ -18,6 +18,10 @@ export const KEY_WORKLOADS = {
   sequential: { summary: 'one key after the other', writes: ['put'], chooseKey: scanKeys },
   mixed: { summary: 'alternates between zipf and sequential', writes: ['put'], chooseKey: alternate },
   churn: { summary: 'keys that are created and deleted', writes: ['create', 'delete'] },
+  'put-delete': {
+    summary: 'writes, of which every eighth is a deletion',
+    writes: ['put', 'put', 'put', 'put', 'put', 'put', 'put', 'delete'],
+  },
   cas: { summary: 'compare-and-set', writes: ['put', 'cas', 'cas'] },
   counters: { summary: 'increments by compare-and-set', writes: ['cas'], increments: true },
 } satisfies Record<string, KeyWorkload>;

@@ -37,10 +37,10 @@ export class VersionClock {
     if (this.#observesVersions) this.#counter = Math.max(this.#counter, counter);
   }
 
-  /** Issues a new version. */
-  next(now: Tick): Version {
+  /** Issues `count` new versions with consecutive counters, and returns the highest. */
+  next(now: Tick, count = 1): Version {
     const date = this.wall.read(now);
-    this.#counter = Math.max(this.#counter + 1, date);
+    this.#counter = Math.max(this.#counter + count, date);
     return { counter: this.#counter, writer: this.#writer, incarnation: this.#incarnation };
   }
 }

@@ -228,7 +228,7 @@ test('replicas that are down are not left out if no quorum would remain', (t) =>
 
 test('a former replica keeps the keys that a replica was not offered while it was down', (t) => {
   // n1 stays an owner, and is no replica of some of its keys any more.
-  const grown = epochOf(2, [1, 2, 3, 4]);
+  const grown = { ...epochOf(3, []), owners: epochOf(2, [1, 2, 3], [1, 2, 3, 4]).target ?? [] };
   const one = createOwnerOfMany([2, 3], 'v', grown);
   handOver(one, [2, 3]);
   t.is(one.heldKeys.length, MANY.length);

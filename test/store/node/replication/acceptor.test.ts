@@ -4,8 +4,9 @@ import type { StoredRecord } from '../../../../src/base/model/record.ts';
 import type { Version } from '../../../../src/base/model/version.ts';
 import type { Message } from '../../../../src/store/node/message.ts';
 import { DRILL } from '../../../../src/store/node/profiles.ts';
+import { TIMERS } from '../../../../src/store/node/timer.ts';
 import { createIntroducer, LoneNode } from '../lone-node.ts';
-import { kinds, sends } from '../recorded-effects.ts';
+import { type Effect, kinds, sends } from '../recorded-effects.ts';
 import { recordAt, SOME_KEY } from './records.ts';
 
 const REQUEST = requestId(3);
@@ -41,7 +42,7 @@ test('a promise is durable before it is sent, and reports the present record', (
   const replica = createIntroducer(3, { ...DRILL, rememberMembers: false });
   replica.receive(2, accept(5));
   replica.syncDisk();
-  t.deepEqual(kinds(replica.receive(3, prepare(8))), ['append']);
+  t.deepEqual(kinds(replica.receive(3, prepare(8))), ['append', 'set-timer']);
   const told = sends(replica.syncDisk())[0]?.message;
   t.deepEqual(told, { kind: 'promised', request: REQUEST, ballot: at(8), record: recordAt(5) });
 });
@@ -132,4 +133,49 @@ test('an accept promises the next ballot durably, unless it is refused or repeat
   t.like(sends(replica.syncDisk())[0]?.message, { kind: 'accepted', nextBallot: at(12) });
   t.like(getReply(prepare(10)), { higher: at(12) });
   t.like(getReply(preparing), { kind: 'accepted', nextBallot: undefined });
+});
+
+const promisedBallots = (effects: readonly Effect[]) =>
+  sends(effects).flatMap(({ message }) =>
+    message.kind === 'promised' && message.higher === undefined ? [message.ballot.counter] : [],
+  );
+
+function prepareOf(writer: number, counter: number): Message {
+  return {
+    kind: 'prepare',
+    request: REQUEST,
+    key: SOME_KEY,
+    ballot: { ...at(counter), writer: nodeId(writer) },
+  };
+}
+
+/** A replica that has promised ballot 8 to node 2, while ballot 12 of node 3 waits. */
+function withWaitingBallot(): LoneNode {
+  const replica = createIntroducer(4, { ...DRILL, rememberMembers: false });
+  replica.receive(2, prepareOf(2, 8));
+  replica.receive(3, prepareOf(3, 12));
+  return replica;
+}
+
+test('a higher ballot waits until the promised one is accepted, and then builds on it', (t) => {
+  const replica = withWaitingBallot();
+  t.deepEqual(promisedBallots(replica.syncDisk()), [8]);
+  const record = { ...recordAt(8), version: { ...at(8), writer: nodeId(2) } };
+  replica.receive(2, { kind: 'accept', request: REQUEST, verb: 'put', record, replicas: REPLICAS });
+  const [accepted, promised] = sends(replica.syncDisk()).map(({ message }) => message);
+  t.deepEqual(accepted, { kind: 'accepted', request: REQUEST, ballot: record.version });
+  t.like(promised, { kind: 'promised', ballot: { counter: 12 }, higher: undefined, record });
+});
+
+test('a ballot whose accept does not come loses its turn', (t) => {
+  const replica = withWaitingBallot();
+  replica.syncDisk();
+  replica.now += DRILL.ballotBackoffTicks;
+  replica.elapse(TIMERS.turns);
+  t.deepEqual(promisedBallots(replica.syncDisk()), [12]);
+});
+
+test('a ballot below a waiting one is refused, so that a slow clock cannot jump the queue', (t) => {
+  const [refusal] = sends(withWaitingBallot().receive(4, prepareOf(4, 10)));
+  t.like(refusal?.message, { kind: 'promised', higher: { counter: 12 } });
 });
