@@ -40,9 +40,9 @@ test('a run prints labels, and result.json keeps the released title and criteria
     / 9\/9 {2}a read fails when two of three replicas are down +1 replica succeeded, the coordinator failed\n/,
   );
   const { title, points } = JSON.parse(readFileSync(join(folder, 'out/read/1/result.json'), 'utf8'));
-  t.is(title, 'read in a group of 10 nodes');
-  t.is(points.rows[2].claim, 'with two of three replicas failed a read fails, and says so once');
-  t.is(points.rows[2].seen, '1 server success + 1 coordinator fail');
+  t.is(title, 'quorum reads on 10 nodes');
+  t.is(points.rows[2].claim, 'a read fails when two of three replicas are down');
+  t.is(points.rows[2].seen, '1 replica succeeded, the coordinator failed');
 });
 
 test('explain, replay and the page show the labels of a run', (t) => {

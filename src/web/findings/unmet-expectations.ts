@@ -1,7 +1,6 @@
 import { isMissed } from '../../check/points-table.ts';
 import type { RunOutcome } from '../../runner/report/recording/playback.ts';
 import { formatCheckerResult } from '../../runner/report/terminal/verdicts.ts';
-import { getLabel } from '../../runner/run/labels.ts';
 
 /**
  * Builds the headline for a run that failed although no operation did. It lists the grading criteria that
@@ -16,7 +15,7 @@ export function describeUnmetExpectations(
   const unmetChecks = outcome.rows.filter(({ met }) => !met);
   const descriptions = [
     ...missedCriteria.map(
-      ({ claim, earned, points: maxPoints }) => `${getLabel(claim)} (${earned} of ${maxPoints} points)`,
+      ({ claim, earned, points: maxPoints }) => `${claim} (${earned} of ${maxPoints} points)`,
     ),
     ...unmetChecks.map((check) => `${check.checker}: ${formatCheckerResult(check)}`),
   ];

@@ -6,7 +6,6 @@ import type { RunOutcome, VerdictRow } from '../../runner/report/recording/playb
 import { formatCheckerResult } from '../../runner/report/terminal/verdicts.ts';
 import { formatFacts, formatFactWarnings } from '../../runner/run/format-facts.ts';
 import { withoutIdleRows } from '../../runner/run/idle-rows.ts';
-import { getLabel, getSeenLabel } from '../../runner/run/labels.ts';
 import LegibleText from '../style/legible-text.vue';
 
 defineProps<{ outcome: RunOutcome }>();
@@ -46,7 +45,7 @@ function getCheckStatus({ met, verdict }: VerdictRow): Status {
     <ul v-if="outcome.points" class="small" data-points>
       <li v-for="criterion in outcome.points.rows" :key="criterion.claim" :class="getCriterionStatus(criterion)">
         <span class="mark" aria-hidden="true">{{ MARKS[getCriterionStatus(criterion)] }}</span>
-        <span>{{ getLabel(criterion.claim) }} <LegibleText class="muted" :text="getSeenLabel(criterion.seen)" /></span>
+        <span>{{ criterion.claim }} <LegibleText class="muted" :text="criterion.seen" /></span>
         <span class="numbers muted">{{ criterion.earned }}/{{ criterion.points }}</span>
       </li>
     </ul>

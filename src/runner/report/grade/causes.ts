@@ -2,7 +2,6 @@
 
 import { formatCount } from '../../../base/lib/words.ts';
 import { shorten } from '../../../sim/trace/format/name.ts';
-import { getLabel } from '../../run/labels.ts';
 import { nameFailure } from './grid.ts';
 import { type CauseKind, failsStore, groupByCause } from './group-causes.ts';
 import type { EarlierSummary, StoreTable, TableFailure } from './report.ts';
@@ -97,7 +96,7 @@ export function describeReturn(failures: readonly TableFailure[]): string {
 }
 
 export function summarizeCause(failure: Pick<TableFailure, 'diagnosis' | 'checker'>): string {
-  return getLabel(failure.diagnosis?.summary ?? nameFailure(failure));
+  return failure.diagnosis?.summary ?? nameFailure(failure);
 }
 
 function describeFailure(
@@ -138,7 +137,7 @@ export function describeUnseen({ unseen }: StoreTable): readonly string[] {
 }
 
 export function describeEarlier({ summary, runs, savedRun, retestPasses }: EarlierSummary): string {
-  const reason = savedRun && 'reason' in savedRun ? ` (${getLabel(savedRun.reason)})` : '';
+  const reason = savedRun && 'reason' in savedRun ? ` (${savedRun.reason})` : '';
   const doubt =
     savedRun?.verdict === 'passed' && runs === 0 ? ', but the rows still have to confirm the fix' : '';
   const retest = retestPasses ? " with its saved baseline, but passes with today's" : '';
@@ -146,5 +145,5 @@ export function describeEarlier({ summary, runs, savedRun, retestPasses }: Earli
   const results = [savedRun && SAVED_RUN_TEXTS[savedRun.verdict] + reason + doubt + retest, search].filter(
     Boolean,
   );
-  return `${results.join('; ') || 'could not be checked'}: ${getLabel(summary)}`;
+  return `${results.join('; ') || 'could not be checked'}: ${summary}`;
 }

@@ -18,7 +18,6 @@ import { formatPathFromRun, formatProtocolFromRun } from '../../open/saved-run.t
 import type { Testcase } from '../../open/testcase.ts';
 import { withoutIdleRows } from '../../run/idle-rows.ts';
 import type { JudgedRow } from '../../run/judge.ts';
-import { formatTitle, getLabel, getSeenLabel } from '../../run/labels.ts';
 import { runsServices } from '../../run/scenario-kind.ts';
 import type { RunFacts } from '../../run/simulate.ts';
 import { getScenarioVerdict, VERDICT_NAMES } from '../../run/verdict.ts';
@@ -116,7 +115,7 @@ function createContent(report: RunReport, folder: string): ReportContent {
     : summary.survival;
   return {
     ...createFrame(report, folder, playerRun && formatRecordedRun(playerRun)),
-    title: formatTitle(scenario),
+    title: scenario.title,
     purpose: scenario.why,
     source: scenario.source,
     verdict: getScenarioVerdict(judged, points),
@@ -148,7 +147,7 @@ function toPlayerRun(recording: Recording, isReal: boolean): RecordedRun {
 }
 
 function createPointsRow({ points, earned, gradable, ...row }: PointsRow): ReportRow {
-  const [claim, seen] = [getLabel(row.claim), getSeenLabel(row.seen)];
+  const { claim, seen } = row;
   const met = gradable && earned === points;
   const gradedVerdict = met ? 'holds' : 'broken';
   const verdict = gradable ? gradedVerdict : 'undecided';

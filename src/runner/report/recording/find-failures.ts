@@ -18,7 +18,6 @@ import type { StoryLine } from '../../explain/steps/line.ts';
 import { explainFailure, type Story } from '../../explain/story.ts';
 import { createWording } from '../../run/create-wording.ts';
 import type { JudgedRow } from '../../run/judge.ts';
-import { getLabel, getSeenLabel } from '../../run/labels.ts';
 import { describeEvent } from '../../run/trace.ts';
 import { listFaultActs } from './change-scenario.ts';
 import type { Finding } from './finding.ts';
@@ -72,8 +71,8 @@ function findStateFailures(run: PlayedRun): readonly Finding[] {
     playback: { outcome },
   } = run;
   const missed = outcome.points?.rows.find(isMissed);
-  const kind = `no full points for “${getLabel(missed?.claim ?? '')}”`;
-  const failure = outcome.facts?.violations[0] ?? (missed && { kind, why: getSeenLabel(missed.seen) });
+  const kind = `no full points for “${missed?.claim ?? ''}”`;
+  const failure = outcome.facts?.violations[0] ?? (missed && { kind, why: missed.seen });
   if (!scenario.protocol?.ownNode || events === undefined || failure === undefined) return [];
   const recording = toRecording(run, events);
   const clue = findClue(recording);

@@ -17,7 +17,6 @@ import type { Recording } from '../../explain/recording.ts';
 import { chooseHistoryModel } from '../../run/client-history.ts';
 import { FREQUENT_EVENTS } from '../../run/event-kinds.ts';
 import { Judge, type JudgedRun } from '../../run/judge.ts';
-import { formatTitle } from '../../run/labels.ts';
 import { simulate } from '../../run/simulate.ts';
 import { getPointsVerdict, getScenarioVerdict } from '../../run/verdict.ts';
 import { EventLogWriter, recodeMessages } from './event-log-writer.ts';
@@ -152,7 +151,7 @@ class RunCollector {
     const { source, seed, endTick, remarks, hosts } = scenario;
     const getEventIndex = (event: RareEvent): number => this.#indexByRareEvent.get(event) ?? -1;
     const outcome: RunOutcome = {
-      title: formatTitle(scenario),
+      title: scenario.title,
       why,
       source,
       seed,

@@ -1,6 +1,5 @@
 import { formatCount } from '../../../base/lib/words.ts';
 import type { PointsTable } from '../../../check/points-table.ts';
-import { getLabel } from '../../run/labels.ts';
 import type { Paint } from './paint.ts';
 import { formatPointsScore } from './points.ts';
 import { type Cell, createStatusCell, formatTable, INDENT_CELL } from './table.ts';
@@ -31,7 +30,7 @@ export function formatGrades(grades: readonly Grade[], paint: Paint): readonly s
   const missedLines = grades.flatMap((grade) =>
     grade.missed.map(
       ({ claim, seeds }) =>
-        `  ${paint.bad('✗')}  ${grade.testcase}: ${getLabel(claim)}; missed under ${formatCount(seeds, 'seed')}`,
+        `  ${paint.bad('✗')}  ${grade.testcase}: ${claim}; missed under ${formatCount(seeds, 'seed')}`,
     ),
   );
   return [

@@ -1,6 +1,5 @@
 import { isMissed, type PointsTable } from '../../../check/points-table.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
-import { getLabel, getSeenLabel } from '../../run/labels.ts';
 import type { RunFacts } from '../../run/simulate.ts';
 import type { Paint } from './paint.ts';
 import { createStatusCell, formatTable, INDENT_CELL } from './table.ts';
@@ -12,8 +11,8 @@ export function formatPointsTable({ rows }: Pick<PointsTable, 'rows'>, paint: Pa
       INDENT_CELL,
       createStatusCell(isGradable ? earned === maxPoints : undefined, paint),
       { text: `${isGradable ? earned : '–'}/${maxPoints}`, right: true },
-      { text: getLabel(claim) },
-      { text: sanitize(getSeenLabel(seen)), paint: paint.faint },
+      { text: claim },
+      { text: sanitize(seen), paint: paint.faint },
     ]),
   );
 }

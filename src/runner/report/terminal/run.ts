@@ -88,7 +88,7 @@ function formatVerdict({ verdict, points, facts }: ClassicResult, paint: Paint):
   return `${paintVerdict(verdict, paint)}: ${formatTotal(points, facts)}${note}`;
 }
 
-/** Formats the first line of a run: `read  read in a group of 10 nodes, seed 1`. */
+/** Formats the first line of a run: `read  quorum reads on 10 nodes, seed 1`. */
 export function formatHeadline(testcase: string, title: string, seed: number, paint: Paint): string {
   return `${paint.strong(testcase)}  ${sanitize(title)}, seed ${seed}`;
 }

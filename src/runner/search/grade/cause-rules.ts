@@ -8,7 +8,7 @@ export const SUMMARIES = {
   memory: 'the data is only in memory, so it is gone when all hosts stop',
   unsynced: 'a write is acknowledged before any copy is synced, and is lost in a power failure',
   'partly-synced': 'a write is acknowledged when only some hosts have synced it, and is then lost',
-  'file-lost': 'an acknowledged write is lost: a power failure drops it from a file, despite a sync',
+  'file-lost': 'an acknowledged write is lost: it was synced, but a power failure still drops it from a file',
   removed: 'an acknowledged write is lost: a file that holds it is truncated, replaced or deleted',
   unreplicated: 'a write is acknowledged before it is seen on a second host, and is then lost',
   unwritten: 'an acknowledged write is not seen in any file, and is lost when its hosts restart',

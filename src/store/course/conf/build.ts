@@ -1,3 +1,4 @@
+import { formatCount } from '../../../base/lib/words.ts';
 import { must, unreachable } from '../../../base/lib/assert.ts';
 import { compareText } from '../../../base/lib/order.ts';
 import { Dice, openStream } from '../../../base/lib/random.ts';
@@ -165,8 +166,8 @@ function getGrading({ crud, singleFailure, dropMessages }: ClassicTestcase): Cla
 }
 
 function formatTitle({ crud, nodeCount, singleFailure, dropMessages }: ClassicTestcase): string {
+  if (crud !== undefined) return `quorum ${crud}s on ${formatCount(nodeCount, 'node')}`;
   const group = nodeCount === 1 ? 'one node' : `${nodeCount} nodes`;
-  if (crud !== undefined) return `${crud} in a group of ${group}`;
   const failure = singleFailure ? 'one node fails' : 'half of the nodes fail';
   return `${failure} in a group of ${group}${dropMessages ? ' that loses messages' : ''}`;
 }

@@ -101,7 +101,7 @@ function judgeBatch(
     else passSummary = finding.seen;
   }
   const [firstViolation] = violations;
-  if (firstViolation === undefined) return { seen: `${expectedKeyCount} × ${passSummary}` };
+  if (firstViolation === undefined) return { seen: `for each key, ${passSummary}` };
   return {
     violation:
       violations.length === 1 ? firstViolation : `${firstViolation} (and ${violations.length - 1} more keys)`,

@@ -1,3 +1,4 @@
+import { formatCount } from '../../../base/lib/words.ts';
 import type { ClaimResult } from '../../../check/points-table.ts';
 import type { ResultRecord } from '../logs/log-record.ts';
 import { RESULT_TICKS } from './deadlines.ts';
@@ -13,6 +14,8 @@ export interface ExpectedResults {
   readonly coordinatorResult: 'success' | 'fail';
 }
 
+const VERBS = { success: 'succeeded', fail: 'failed' };
+
 /**
  * Grades one operation by the strict rules. It must have exactly the expected results, logged by distinct
  * live nodes, within the deadline, and with the right value.
@@ -27,15 +30,15 @@ export function judgeOperation(
     const violation = findResultViolation(result, operation, cluster);
     if (violation !== undefined) return { violation };
   }
-  const seen = `${formatCounts(serverResults, 'server')} + ${formatCounts(coordinatorResults, 'coordinator')}`;
+  const seen = `${formatCounts(serverResults, 'replica')}, ${formatCounts(coordinatorResults, 'coordinator')}`;
   const { replicaCounts, replicaResult, coordinatorResult } = expected;
-  const expectedText = `${replicaCounts.join(' or ')} server ${replicaResult} + 1 coordinator ${coordinatorResult}`;
+  const expectedText = `${replicaCounts.join(' or ')} ${replicaCounts.at(-1) === 1 ? 'replica' : 'replicas'} ${VERBS[replicaResult]}, the coordinator ${VERBS[coordinatorResult]}`;
   const hasExpectedResults =
     replicaCounts.includes(serverResults.length) &&
     serverResults.every(({ success }) => success === (replicaResult === 'success')) &&
     coordinatorResults.length === 1 &&
     coordinatorResults.every(({ success }) => success === (coordinatorResult === 'success'));
-  if (!hasExpectedResults) return { violation: `${seen} instead of ${expectedText}` };
+  if (!hasExpectedResults) return { violation: `${seen}; expected: ${expectedText}` };
   const duplicateResult = serverResults.find(
     ({ node }, i) => serverResults.findIndex((result) => result.node === node) !== i,
   );
@@ -49,14 +52,15 @@ export function judgeOperation(
   return { seen };
 }
 
-/** Summarizes results as, for example, `2 server success + 1 server fail`. */
-function formatCounts(results: readonly ResultRecord[], role: string): string {
+/** Summarizes results as, for example, `2 replicas succeeded, 1 replica failed`. */
+function formatCounts(results: readonly ResultRecord[], role: 'replica' | 'coordinator'): string {
+  if (results.length === 0) return `no ${role} answered`;
+  const format = (count: number, verb: string): readonly string[] => {
+    if (count === 0) return [];
+    return [`${count === 1 && role === 'coordinator' ? 'the coordinator' : formatCount(count, role)} ${verb}`];
+  };
   const successCount = results.filter(({ success }) => success).length;
-  const failureCount = results.length - successCount;
-  if (failureCount === 0) return successCount === 0 ? `no ${role}` : `${successCount} ${role} success`;
-  return successCount === 0
-    ? `${failureCount} ${role} fail`
-    : `${successCount} ${role} success + ${failureCount} ${role} fail`;
+  return [...format(successCount, VERBS.success), ...format(results.length - successCount, VERBS.fail)].join(', ');
 }
 
 function findResultViolation(
