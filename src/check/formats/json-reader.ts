@@ -10,7 +10,6 @@ import {
 } from '../history/field-names.ts';
 import { HistoryError, shortenText } from '../history/history-error.ts';
 import { isObject } from '../json-shapes.ts';
-import { FastLineParser, NO_MATCH } from './fast-line.ts';
 import { type FormatReader, isTruncatedRecord, RecordBuffer } from './format-reader.ts';
 import { addRecord } from './record.ts';
 
@@ -30,12 +29,11 @@ const BAD_JSON =
 
 /**
  * Streams a JSON history into an `EventTable`. Accepts one object per line, pretty-printed objects, an array
- * of objects, or a document that contains such an array. Tries three parsers in order of speed:
- * `FastLineParser`, `JSON.parse` of the whole line, and `JSON.parse` up to the matching brace.
+ * of objects, or a document that contains such an array. It parses the whole line, and failing that, the text
+ * up to the matching brace.
  */
 export class JsonReader implements FormatReader {
   readonly #table: EventTable;
-  readonly #fastParser = new FastLineParser();
   #lineNumber: number;
   /** True if the current chunk has numbers that `JSON.parse` would round. */
   #hasLongNumbers = false;
@@ -71,9 +69,7 @@ export class JsonReader implements FormatReader {
     while (position < text.length) {
       const code = text.charCodeAt(position);
       if (code === OPEN_BRACE) {
-        let end = this.#fastParser.scan(text, position);
-        if (end === NO_MATCH) end = this.#addObjectAt(text, position);
-        else this.#addScannedEvent();
+        const end = this.#addObjectAt(text, position);
         if (end === INCOMPLETE) return position;
         position = end;
         continue;
@@ -90,12 +86,6 @@ export class JsonReader implements FormatReader {
       position++;
     }
     return position;
-  }
-
-  /** Adds the event of the line that the fast parser has just scanned. */
-  #addScannedEvent(): void {
-    const { type, process, verb, key, value, time } = this.#fastParser;
-    this.#table.add(type, this.#table.findOrAddProcess(process), verb, key, value, time, this.#lineNumber++);
   }
 
   /** Parses and adds the object at `start`. Returns the offset after it, or `INCOMPLETE`. */

@@ -28,7 +28,7 @@ export interface HistoryEvent {
   readonly sloppy?: true;
 }
 
-/** Serializes an event as one line of JSON, without a newline, in the format of `fast-line.ts`. */
+/** Serializes an event as one line of JSON, without a newline. */
 export function formatHistoryEvent(event: HistoryEvent): string {
   let line = `{"type":"${event.type}","process":${JSON.stringify(event.process)},"operation":"${event.operation}"`;
   if (event.key !== undefined) line += `,"key":${JSON.stringify(event.key)}`;

@@ -157,8 +157,7 @@ export class Session implements Simulator {
 
   checkHistory(name: string, text: string): HistoryReport {
     const reader = new EventReader();
-    // Strip a byte order mark.
-    reader.push(text.replace(/^\uFEFF/, ''));
+    reader.push(text);
     reader.finish();
     const formatLocation = (line: number): string => `line ${line}`;
     return createHistoryReport({ name, result: judgeEvents(reader.table), formatLocation }, reader.table);

@@ -70,7 +70,7 @@ function readFile(path: string): string {
     text += chunk;
     requireSmall(path, text);
   });
-  return text.replace(/^\ufeff/, '');
+  return text;
 }
 
 function requireSmall(source: string, { length }: string): void {
