@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { isDeeperThan, stringifyDeep, tryParseJson } from '../../../base/lib/json.ts';
 import { key } from '../../../base/model/ids.ts';
 import type { StoredRecord } from '../../../base/model/record.ts';
+import { fromStoredRequest, type StoredRingRequest } from '../../format/ring.ts';
 import { DurableState } from '../../node/durability/durable-state.ts';
 import type { LogEntry } from '../../node/log-entry.ts';
-import type { RingChangeRequest } from '../../node/ownership/ring-change-request.ts';
 import type { NodeIncarnation } from '../../node/replication/target-incarnations.ts';
 import { shareIfReserved } from '../codec/reserved-key.ts';
 import { getErrorMessage } from '../error-details.ts';
@@ -30,7 +30,7 @@ interface JsonRecord extends Omit<StoredRecord, 'key' | 'value'> {
 type JsonEntry =
   | LogEntry
   /** A ring change request. `isOver` means that it is resolved. */
-  | { readonly kind: 'wish'; readonly wish: RingChangeRequest; readonly isOver: boolean }
+  | { readonly kind: 'wish'; readonly wish: StoredRingRequest; readonly isOver: boolean }
   | ({ readonly kind: 'told' } & NodeIncarnation);
 
 /** The contents of `data.json`. */
@@ -129,7 +129,7 @@ function toJsonEntry(entry: LogEntry): JsonEntry {
 
 function fromJsonEntry(entry: JsonEntry): LogEntry {
   if (entry.kind === 'wish')
-    return { kind: 'ring-change-request', request: entry.wish, isOver: entry.isOver };
+    return { kind: 'ring-change-request', request: fromStoredRequest(entry.wish), isOver: entry.isOver };
   return entry.kind === 'told' ? { ...entry, kind: 'peer-relearned' } : entry;
 }
 

@@ -25,7 +25,6 @@ export const ENTRIES: readonly LogEntry[] = [
   { kind: 'vote', vote: { slot: 5, promised: version } },
   { kind: 'vote', vote: { slot: 5, promised: version, accepted: { ballot: version, epoch } } },
   { kind: 'abstain', upTo: 7 },
-  { kind: 'ring-change-request', request: { kind: 'cancel', epoch: 2 }, isOver: true },
   {
     kind: 'ring-change-request',
     request: { kind: 'join', node: nodeId(3), seat: packSeat(0, 1), replaces: [nodeId(2)] },

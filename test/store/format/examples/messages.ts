@@ -57,8 +57,6 @@ const ABOUT_OWNERS: readonly Message[] = [
   { kind: 'wish', wish: { kind: 'join', node: nodeId(3), seat: packSeat(0, 1), replaces: [nodeId(2)] } },
   { kind: 'wish', wish: { kind: 'leave', node: nodeId(3), epoch: 9 } },
   { kind: 'wish', wish: { kind: 'leave', node: nodeId(3), epoch: 9, lost: true } },
-  { kind: 'wish', wish: { kind: 'cancel', epoch: 9 } },
-  { kind: 'wish', wish: { kind: 'halt', epoch: 9, halt: false } },
   { kind: 'prepare-epoch', slot: 5, ballot: version },
   { kind: 'epoch-promised', slot: 5, ballot: version },
   { kind: 'epoch-promised', slot: 5, ballot: version, accepted: { ballot: version, epoch } },

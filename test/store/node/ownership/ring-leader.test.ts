@@ -103,9 +103,6 @@ for (const [title, [epoch, seen, target]] of Object.entries(PLANS)) {
   });
 }
 
-const controlChange = (kind: 'cancel' | 'halt' | 'go-on', epoch = 2): RingChangeRequest =>
-  kind === 'cancel' ? { kind, epoch } : { kind: 'halt', epoch, halt: kind === 'halt' };
-
 const CONTROLLED_CHANGES: Readonly<
   Record<string, readonly [Epoch, Observations, Partial<Epoch> | undefined]>
 > = {
@@ -116,43 +113,6 @@ const CONTROLLED_CHANGES: Readonly<
   ],
   'a joining node may be absent for a short time': [PENDING, { absent: [5], until: 49 }, undefined],
   'the absence of an owner does not undo a change': [PENDING, { absent: [4], until: 90 }, undefined],
-  'an operator can cancel a change': [PENDING, { requests: [controlChange('cancel')] }, { number: 3 }],
-  'a request to cancel an earlier change has no effect': [
-    PENDING,
-    { requests: [controlChange('cancel', 1)] },
-    undefined,
-  ],
-  'an operator can pause a change': [PENDING, { requests: [controlChange('halt')] }, { paused: true }],
-  'a request to continue voids a pause request that is still under way': [
-    PENDING,
-    { requests: [controlChange('go-on'), controlChange('halt')] },
-    { number: 3, target: PENDING.target ?? [], paused: undefined } as object,
-  ],
-  'a request to continue makes no epoch if nothing is paused': [
-    PENDING,
-    { requests: [controlChange('go-on')] },
-    undefined,
-  ],
-  'a pause request of the next epoch first ends the current one': [
-    PENDING,
-    { requests: [controlChange('halt', 3)] },
-    { number: 3, target: PENDING.target ?? [], paused: undefined } as object,
-  ],
-  'a request to continue counts after an earlier pause request was granted': [
-    { ...PENDING, number: 3, paused: true },
-    { requests: [controlChange('go-on')] },
-    { number: 4, target: PENDING.target ?? [] },
-  ],
-  'a request to continue does not void a later pause': [
-    { ...PENDING, number: 4, paused: true },
-    { requests: [controlChange('go-on')] },
-    undefined,
-  ],
-  'a paused change can continue': [
-    { ...PENDING, paused: true },
-    { requests: [controlChange('go-on')] },
-    { number: 3, target: PENDING.target ?? [] },
-  ],
 };
 
 for (const [title, [epoch, seen, next]] of Object.entries(CONTROLLED_CHANGES)) {
