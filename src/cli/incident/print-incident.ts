@@ -3,6 +3,7 @@ import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { badInput } from '../../base/os/user-error.ts';
 import { formatRecordedRun } from '../../runner/report/recording/recorded-run.ts';
 import type { Incident } from '../../store/server/controller/incident.ts';
+import { OTHER_RELEASE_REMARK } from '../../store/torture/replayed-incarnation.ts';
 import { withLiveBundle } from '../live/live-bundle.ts';
 import { out } from '../output.ts';
 import { createIncidentRun } from './describe-incident.ts';
@@ -34,10 +35,11 @@ export async function printIncident(flightPath: string, incident: Incident): Pro
   const missingNodes = [...new Set(faults.map((fault) => fault.node_id))].filter((id) =>
     flights.every(({ node: recordedNode }) => recordedNode !== id),
   );
-  const remarks =
+  const remarks: string[] =
     missingNodes.length === 0
       ? []
       : [`${joinWithAnd(missingNodes.map((id) => `n${id}`))} left no record of this time`];
+  if (flights.some(({ ofOtherRelease }) => ofOtherRelease)) remarks.push(OTHER_RELEASE_REMARK);
   const run = createIncidentRun({ title: `Fault of n${node}`, startMicros, flights, faults, remarks });
   out.line(formatRecordedRun(run));
   return EXIT.ok;

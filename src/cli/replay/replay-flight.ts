@@ -7,7 +7,7 @@ import { formatEventLine, formatNodeState } from '../../runner/report/terminal/r
 import { type EventFilter, EventSelection } from '../../runner/run/select-events.ts';
 import { describeEvent } from '../../runner/run/trace.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
-import type { ReplayedIncarnation } from '../../store/torture/replayed-incarnation.ts';
+import { OTHER_RELEASE_REMARK, type ReplayedIncarnation } from '../../store/torture/replayed-incarnation.ts';
 import { withLiveBundle } from '../live/live-bundle.ts';
 import { out } from '../output.ts';
 import { printAll } from './print-events.ts';
@@ -54,11 +54,12 @@ function printSummary(replayed: ReplayedIncarnation, paint: Paint): ExitStatus {
   const counts = `${formatCount(replayed.inputCount, 'input')}, ${formatCount(replayed.sentCount, 'message')} sent`;
   out.line(`${paint.strong(`node ${node}, incarnation ${incarnation}`)}  ${counts}, digest ${digest}`);
   if (differingInput === undefined) {
-    out.line(`  the replay matches the record in ${formatCount(replayed.checkedDigestCount, 'digest')}`);
+    const match = `the replay matches the record in ${formatCount(replayed.checkedDigestCount, 'digest')}`;
+    out.line(`  ${replayed.ofOtherRelease ? OTHER_RELEASE_REMARK : match}`);
     return EXIT.ok;
   }
   const difference = `the replay differs from the record before input ${differingInput}`;
-  out.line(paint.bad(`  ${difference}; another version may have written it`));
+  out.line(paint.bad(`  ${difference}; another build may have written it`));
   return EXIT.failed;
 }
 

@@ -27,6 +27,8 @@ export interface ReplayedIncarnation {
   readonly inputCount: number;
   /** The final hash of all inputs and effects. */
   readonly digest: string;
+  /** Whether another release wrote the record, whose digests are then not compared. */
+  readonly ofOtherRelease: boolean;
   /** How many recorded digests the replay was compared with. */
   readonly checkedDigestCount: number;
   /** The number of inputs before the first digest mismatch; undefined if the replay matched throughout. */
@@ -36,3 +38,6 @@ export interface ReplayedIncarnation {
     | { readonly members: readonly number[]; readonly records: readonly PlacedRecord[] }
     | undefined;
 }
+
+export const OTHER_RELEASE_REMARK =
+  "another release wrote this record: today's code plays it and may act otherwise, and no digest is compared";

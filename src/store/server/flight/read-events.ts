@@ -19,6 +19,7 @@ export interface FlightEvent {
 /** The events of one run of a node within a time range. Times are Unix microseconds. */
 export interface NodeRecording {
   readonly node: NodeId;
+  readonly ofOtherRelease: boolean;
   readonly settings: Settings;
   readonly founders: readonly { readonly id: NodeId; readonly seat: Seat }[];
   /** The times of the first and last input of the whole record, regardless of the range. */
@@ -61,6 +62,7 @@ export function readNodeRecording(path: string, { from, until, maxEvents }: Even
   const { id: node, settings, founders } = replayed.header;
   return {
     node,
+    ofOtherRelease: replayed.ofOtherRelease,
     settings,
     founders,
     startedAt,

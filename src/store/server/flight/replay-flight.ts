@@ -7,13 +7,13 @@ import type { Input } from '../../node/input.ts';
 import type { RecoveredLog } from '../../node/log-entry.ts';
 import type { Node } from '../../node/node.ts';
 import type { NodeOptions } from '../../node/node-options.ts';
-import { LAN } from '../../node/profiles.ts';
 import { type FlightHeader, openFlight } from './flight-file.ts';
 import { EffectObserver } from './observer.ts';
 
 /** The result of replaying a flight record, the file of all inputs of one run of a live node. */
 export interface ReplayedFlight {
   readonly header: FlightHeader;
+  readonly ofOtherRelease: boolean;
   readonly inputCount: number;
   /** The final hash of all inputs and effects. */
   readonly digest: string;
@@ -42,8 +42,6 @@ export function createNodeOptions(header: FlightHeader, recovered: RecoveredLog)
   const { seed, id, incarnation } = header;
   return {
     ...header,
-    // The record of an earlier version lacks the settings that were added since.
-    settings: { ...LAN, ...header.settings },
     recovered,
     openStream: (name) => openStream(seed, `node/n${id}/${incarnation}/${name}`),
   };
@@ -56,7 +54,7 @@ export function createNodeOptions(header: FlightHeader, recovered: RecoveredLog)
  * @throws CorruptDataError if it is damaged
  */
 export function replayFlight(path: string, listeners: FlightListeners = {}): ReplayedFlight {
-  const { header, recovered, frames } = openFlight(path);
+  const { header, ofOtherRelease, recovered, frames } = openFlight(path);
   const observer = new EffectObserver(header.id, listeners);
   const nodeOptions = createNodeOptions(header, { entries: recovered, nextIndex: header.nextIndex });
   // A `GatedNode` starts the core node only once the other nodes have granted this process its node ID.
@@ -80,6 +78,7 @@ export function replayFlight(path: string, listeners: FlightListeners = {}): Rep
   }
   return {
     header,
+    ofOtherRelease,
     inputCount: replayedCount,
     digest: observer.digest,
     checkedDigestCount: digestCount,

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'ava';
@@ -11,6 +11,7 @@ import {
   FlightWriter,
   openFlight,
 } from '../../../../src/store/server/flight/flight-file.ts';
+import { follow } from '../../../cli/follow.ts';
 
 const HEADER: FlightHeader = {
   id: nodeId(1),
@@ -49,4 +50,18 @@ test('a watch of one key that 0.1.0 has recorded is not replayed as a watch of a
     [...openFlight(path).frames],
     [{ input: { ...watched, selection: { prefix: 'k', isSingleKey: true } } }],
   );
+});
+
+test('replay compares the digests of its own release, and says that it skips those of another', async (t) => {
+  const folder = mkdtempSync(join(tmpdir(), 'orrery-'));
+  t.teardown(() => rmSync(folder, { recursive: true }));
+  const path = join(folder, 'flight.rec');
+  const file = new FlightWriter(path, HEADER, []);
+  file.writeDigest('wrong');
+  file.close();
+  t.is((await follow(['replay', path], folder)).status, 1);
+  writeFileSync(path, readFileSync(path, 'latin1').replace('savedBy', 'ignored'), 'latin1');
+  const { status, stdout } = await follow(['replay', path], folder);
+  t.is(status, 0);
+  t.regex(stdout, /today's code plays it and may act otherwise, and no digest is compared/);
 });
