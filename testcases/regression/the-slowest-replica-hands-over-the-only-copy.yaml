@@ -47,4 +47,3 @@ heal: 2500
 converge: 3500
 end: 6000
 expect: { convergence: holds }
-savedBy: 0.8.0

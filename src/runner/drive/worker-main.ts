@@ -3,12 +3,13 @@ import { json } from 'node:stream/consumers';
 import { Worker } from 'node:worker_threads';
 import { must } from '../../base/lib/assert.ts';
 import { EXIT } from '../../base/os/exit-status.ts';
+import { readTestcaseText } from '../../base/os/read-text.ts';
 import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
 import { badUsage } from '../../base/os/user-error.ts';
 import type { Baseline } from '../../sim/scenario/baseline.ts';
 import { takeCodeNews } from '../../systems/native/code-coverage/collector.ts';
 import { withoutSnapshots } from '../../systems/native/snapshot/host-snapshots.ts';
-import { loadTestcase, prepareTestcase } from '../open/load.ts';
+import { prepareTestcase } from '../open/load.ts';
 import { MEASURE_VARIABLE } from '../open/measured-testcase.ts';
 import { loadStore } from '../open/stores.ts';
 import type { Testcase, TestcaseText } from '../open/testcase.ts';
@@ -55,7 +56,9 @@ function prepareJob(job: BaselineJob | SweepJob | TrialJob | { readonly search: 
     return createBatchRunner(createSeedRunner(testcases, job));
   }
   const load = (file: string): Testcase =>
-    job.search === 'grade' ? loadStore(file).testcase : loadTestcase(file);
+    job.search === 'grade'
+      ? loadStore(file).testcase
+      : prepareTestcase({ file, text: readTestcaseText(file) });
   const testcase =
     'file' in job
       ? load(job.file)

@@ -18,6 +18,7 @@ import { bundleProtocol } from '../../systems/protocol/load/bundle.ts';
 import { loadProgram } from '../../systems/protocol/load/load.ts';
 import { bundleServices, loadServices } from '../../systems/services/load/load.ts';
 import { getVariation, isVaried, type Variation } from '../run/variation.ts';
+import { warnOfEarlierRelease } from './earlier-release.ts';
 import { findTestcases } from './find.ts';
 import { isUserError } from './internal-error.ts';
 import { withMeasurement } from './measured-testcase.ts';
@@ -47,7 +48,10 @@ const OTHER_INPUTS = [
 /** Reads and parses one testcase file, or throws a `UserError` or `ScenarioError`. */
 export function loadTestcase(file: string, flags: Variation = {}): Testcase {
   try {
-    return prepareTestcase({ file, text: readTestcaseText(file), ...getVariation(flags) });
+    const text = readTestcaseText(file);
+    const testcase = prepareTestcase({ file, text, ...getVariation(flags) });
+    warnOfEarlierRelease(file, text);
+    return testcase;
   } catch (error) {
     // A classic testcase may have any extension, so the extension only counts once parsing has failed.
     const input = OTHER_INPUTS.find(({ extensions }) => extensions.includes(extname(file).toLowerCase()));

@@ -307,3 +307,12 @@ test('a finding that its retest saves anew may have the gaps that it had', async
     [['preempt']],
   );
 });
+
+test('a finding of another release is not cleared by a pass of its saved faults', async (t) => {
+  for (const ofOtherRelease of [false, true]) {
+    const cause = new EarlierCause([found('kill', { ofOtherRelease })]);
+    const { verdict, unseen } = await regrade([], {}, { earlier: [cause] });
+    t.deepEqual([verdict, unseen[0].runs], ['passed', ofOtherRelease ? 0 : 4]);
+    t.is(cause.mayBeDropped(cause.places[0], true), !ofOtherRelease);
+  }
+});
