@@ -25,8 +25,7 @@ const HELP = `make bench-live BENCH='…': a cluster of three beside what else i
 
 --only memory,log     contestants: ${Object.keys(CONTESTANTS).join(', ')}
 --parts rates          parts: rates, times, txn, etcd, kill, open, soak, ring, disk; year, by itself;
-                       released-rates and released-ring, beside the last release, which is built from git;
-                       many-keys, beside 0.8.0
+                       released-rates, released-ring and many-keys, beside the last release, which is built from git
 --workloads lock       of the part etcd: those whose name matches
 --connections 50,200   of the closed loops
 --rounds 3 --seconds 2 how often each is measured in turn with the bare server, and how long

@@ -1,7 +1,7 @@
-/** Reads 1 000 small keys from five nodes with round trips of 20 ms, beside 0.8.0, which did not bound its memory. */
+/** Reads 1 000 small keys from five nodes with round trips of 20 ms, beside the last release. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { application } from '../../cli/application.ts';
-import { buildReleased } from '../../store/server/build-released.ts';
+import { buildReleased, RELEASED_VERSION } from '../../store/server/build-released.ts';
 import { openLinkedCluster } from '../../store/server/linked-cluster.ts';
 
 const KEYS = Array.from({ length: 1_000 }, (_, index) => `k${(index * 7) % 1_000}`);
@@ -25,7 +25,7 @@ async function open(program: string) {
 
 /** Yields a line for each state of the clusters, with the median times. */
 export async function* compareReadsOfManyKeys(): AsyncGenerator<string> {
-  const clusters = [await open(buildReleased('0.8.0')), await open(application)];
+  const clusters = [await open(buildReleased()), await open(application)];
   for (const { name, rounds, frozen, killed } of STATES) {
     const bodies = new Set<string>();
     const sides = clusters.map((cluster) => ({ ...cluster, times: [] as number[] }));
@@ -41,7 +41,7 @@ export async function* compareReadsOfManyKeys(): AsyncGenerator<string> {
     for (let round = 0; round < rounds; round += 1) for (const side of sides) await read(side);
     const [old = 0, ours = 0] = sides.map(({ times }) => times.sort((a, b) => a - b)[rounds >> 1]);
     const found = [...bodies].map((body) => body.split('"found":true').length - 1).join(' or ');
-    yield `${name}: ${ours.toFixed(0)} ms, ${(ours / old).toFixed(2)} times 0.8.0; ${found} keys found; responses ${bodies.size === 1 ? 'are equal' : 'DIFFER'}\n`;
+    yield `${name}: ${ours.toFixed(0)} ms, ${(ours / old).toFixed(2)} times ${RELEASED_VERSION}; ${found} keys found; responses ${bodies.size === 1 ? 'are equal' : 'DIFFER'}\n`;
   }
   for (const { close } of clusters) await close();
 }

@@ -6,9 +6,6 @@ import type { LoadProcess } from './load-process.ts';
 import { measureRates, type Rate, type RatePlan } from './rates.ts';
 import { measureRingChanges, type RingChange } from './ring-change.ts';
 
-/** The release is not able to change its ring with many more. */
-const MAX_KEYS = 100_000;
-
 /** Yields rates at level `quorum` for which the release takes the place of the bare server. */
 export async function* compareRates(
   storage: 'memory' | 'log',
@@ -28,8 +25,7 @@ export async function* compareRates(
 
 /** Yields the changes of this build, and then those of the release. */
 export async function* compareRingChanges(keyCount: number, load: LoadProcess): AsyncGenerator<RingChange> {
-  const comparedCount = Math.min(keyCount, MAX_KEYS);
-  yield* measureRingChanges(BUNDLE, comparedCount, load);
-  for await (const change of measureRingChanges(buildReleased(), comparedCount, load))
+  yield* measureRingChanges(BUNDLE, keyCount, load);
+  for await (const change of measureRingChanges(buildReleased(), keyCount, load))
     yield { ...change, name: `${change.name}, ${RELEASED_VERSION}` };
 }

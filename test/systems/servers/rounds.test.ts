@@ -44,7 +44,7 @@ const MONGODB = { program: 'mongod', file: 'mongodb-keeps-writes', isSoakOnly: t
 const OWN = { program: 'node', file: 'orrery-keeps-writes' };
 const OPERATED = { ...OWN, file: 'orrery-survives-an-operator', isSoakOnly: true, soakSeeds: 4 } as const;
 const PROGRAM = '../../../dist/application.cjs';
-/** Stands for the program of 0.5.0, which is built from the history of the repository. */
+/** Stands for the last release, which is built from the history of the repository. */
 const RELEASED = '<released>';
 const WRONG_CLOCK = {
   "linearizable', body": "linearizable&ttl_ms=600000', body",
@@ -135,18 +135,8 @@ const VARIANTS: Readonly<Record<string, Variant>> = {
     ...OPERATED,
     file: 'orrery-survives-its-worst-day',
   },
-  'the server of 0.5.0 stops serving when its disks are replaced': {
-    ...OPERATED,
-    edits: { [PROGRAM]: RELEASED },
-    failure: /^recovery/,
-  },
   'our server keeps expiring values when one clock is wrong': { ...OPERATED, edits: WRONG_CLOCK },
-  'the server of 0.5.0 loses expiring values when one clock is wrong': {
-    ...OPERATED,
-    edits: { ...WRONG_CLOCK, [PROGRAM]: RELEASED },
-    failure: LOST,
-  },
-  'our server passes an upgrade from 0.5.0, with joins and leaves': {
+  'our server passes an upgrade from the last release, with joins and leaves': {
     ...OPERATED,
     soakSeeds: 3,
     edits: {
@@ -195,7 +185,7 @@ for (const [title, { program, file: name, edits = {}, failure, soakSeeds = 5, is
       t.true(text.includes(from), from);
       text = text.replace(from, to);
     }
-    text = text.replace(RELEASED, () => relative(dirname(file), buildReleased('0.5.0')));
+    text = text.replace(RELEASED, () => relative(dirname(file), buildReleased()));
     if (!IS_SOAK) text = text.replace('rounds: 6', 'rounds: 2');
     const { build, measureHere } = prepareTestcase({ file, text });
     await runInMacrotask(() => measureHere?.());

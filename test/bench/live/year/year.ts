@@ -1,8 +1,8 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { buildReleased, RELEASED_VERSION } from '../../../store/server/build-released.ts';
 import { freePorts } from '../../../store/server/running.ts';
-import { unpackReleased } from '../../../store/server/unpack-released.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
 import { computeGrowth } from '../soak.ts';
 import { Certificates } from './certificates.ts';
@@ -12,7 +12,6 @@ import { formatPage, formatSummary, isGoodYear, type YearResult } from './report
 import { Workload } from './workload.ts';
 
 const SIZE = 5;
-const RELEASED = '0.1.0';
 /** The length of a year is divided into so many intervals, for the charts. */
 const INTERVALS = 120;
 
@@ -25,7 +24,7 @@ export async function playYear(seconds: number, print: (text: string) => void): 
   const certificates = new Certificates(folder);
   const machines = new Machines(folder, await freePorts(SIZE), SIZE, certificates);
   try {
-    const released = unpackReleased(folder, RELEASED);
+    const released = buildReleased();
     for (let machine = 0; machine < SIZE; machine += 1)
       await machines.start(machine, released, machine === 0);
     const client = certificates.createClient(machines.addresses);
@@ -62,7 +61,7 @@ async function runEvents(year: Year, seconds: number, print: (text: string) => v
     events.push({ name, machine, begin, end: now() });
     print(`${begin.toFixed(0).padStart(6)} s  ${name}, ${(now() - begin).toFixed(0)} s\n`);
   };
-  await runEvent(`upgrade from ${RELEASED}`, undefined, () => restartAll(year));
+  await runEvent(`upgrade from ${RELEASED_VERSION}`, undefined, () => restartAll(year));
   const names = Object.keys(EVENTS);
   for (let turn = 0; now() < seconds; turn += 1) {
     const name = names[turn % names.length] ?? '';
