@@ -1,5 +1,4 @@
 import { maskKey, maskSecrets } from '../../../base/os/secrets.ts';
-import { removeSignalNames } from '../../../sim/trace/process-note.ts';
 import {
   type FailureIdentity,
   formatFingerprint,
@@ -15,20 +14,6 @@ export function formatKey(identity: FailureIdentity, clean?: (line: string) => s
 /** Returns the short form of a key, such as `no-hang-27ca00f5`, which names files and accepts the failure too. */
 export function shortenKey(key: string): string {
   return `${parseFingerprint(key).checker}-${formatHash(key)}`;
-}
-
-/** Returns the keys that 0.6.0 and 0.7.0 printed. The former did not mask the values of a workload, or remove colours. */
-export function listPreviousKeys(identity: FailureIdentity): readonly [of060: string, of070: string] {
-  const { kind, releasedCause, previousCause = identity.cause } = identity;
-  const previous = {
-    ...identity,
-    kind: kind && removeSignalNames(kind),
-    cause: previousCause?.map(removeSignalNames),
-  };
-  return [
-    formatKey({ ...previous, ...(releasedCause && { cause: [releasedCause] }), hasWorkload: false }, String),
-    formatKey(previous),
-  ];
 }
 
 /** The keys that earlier releases gave to the failure of one run. */

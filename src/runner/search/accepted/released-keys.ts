@@ -1,10 +1,13 @@
-/** The keys that `sweep` and `explore` printed up to 0.5.0. Users' files have them, so nothing here may change. */
+/**
+ * The keys that `sweep` and `explore` printed up to 0.7.0. Users' files have them, so nothing here may change. They are
+ * hashes, or say less than today's keys, so they are derived from each failure instead of translated when a file is read.
+ */
 
 import { maskKey, maskStart, maskText } from '../../../base/os/secrets.ts';
-import { removeSignalNames } from '../../../sim/trace/process-note.ts';
 import type { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
-import { formatHash } from '../../run/failure-identity.ts';
+import { type FailureIdentity, formatHash } from '../../run/failure-identity.ts';
 import type { JudgedRow } from '../../run/judge.ts';
+import { formatKey } from './failure-key.ts';
 
 const MAX_ERROR_LENGTH = 200;
 const NAMED_ERROR = /^(?:[\w.$]*(?:Error|Exception)\b[^:\n]*|panic): .*$/m;
@@ -31,6 +34,25 @@ export function formatReleasedExploreKey(failure: JudgedRow | CustomProtocolErro
   const [position = ''] = /\([^()]+:\d+\)$/.exec(text) ?? [];
   const masked = text.slice(0, text.length - position.length).replaceAll(/\w*\d\w*/g, '#') + position;
   return `protocol-${formatHash(`${service} ${CONNECTION_ERROR.test(text) ? 'ends at a broken connection' : masked}`)}`;
+}
+
+/** Returns the keys that 0.6.0 and 0.7.0 printed. The former did not mask the values of a workload, or remove colours. */
+export function listPreviousKeys(identity: FailureIdentity): readonly [of060: string, of070: string] {
+  const { kind, releasedCause, previousCause = identity.cause } = identity;
+  const previous = {
+    ...identity,
+    kind: kind && removeSignalNames(kind),
+    cause: previousCause?.map(removeSignalNames),
+  };
+  return [
+    formatKey({ ...previous, ...(releasedCause && { cause: [releasedCause] }), hasWorkload: false }, String),
+    formatKey(previous),
+  ];
+}
+
+/** Up to 0.7.0, a signal had only its number. */
+function removeSignalNames(text: string): string {
+  return text.replaceAll(/(\bsignal \d+), SIG\w+/g, '$1');
 }
 
 function formatRow({ checker, witness, verdict }: JudgedRow): string {

@@ -29,8 +29,8 @@ import { runsServices } from '../../run/scenario-kind.ts';
 import type { RunFacts } from '../../run/simulate.ts';
 import { tallyRun } from '../../run/tally.ts';
 import type { Variation } from '../../run/variation.ts';
-import { formatKey, listPreviousKeys } from '../accepted/failure-key.ts';
-import { formatReleasedSweepKey } from '../accepted/released-keys.ts';
+import { formatKey } from '../accepted/failure-key.ts';
+import { formatReleasedSweepKey, listPreviousKeys } from '../accepted/released-keys.ts';
 import { type KeyPair, NO_DIGEST, type SeedOutcome } from './batch.ts';
 import { countFacts } from './fact-tally.ts';
 

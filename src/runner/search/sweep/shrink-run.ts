@@ -12,7 +12,8 @@ import { formatBriefScenario, formatScenario } from '../../open/parse/format-sce
 import { runsServices } from '../../run/scenario-kind.ts';
 import { describeRegression } from '../../shrink/regression.ts';
 import { type ShrinkOptions, type ShrinkResult, shrink } from '../../shrink/shrink.ts';
-import { formatKey, listPreviousKeys, shortenKey } from '../accepted/failure-key.ts';
+import { formatKey, shortenKey } from '../accepted/failure-key.ts';
+import { listPreviousKeys } from '../accepted/released-keys.ts';
 
 /** A shrunk scenario, and the text of its testcase file. */
 export interface ShrunkTestcase extends ShrinkResult {

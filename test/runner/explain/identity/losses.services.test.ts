@@ -4,11 +4,8 @@ import { findFailures } from '../../../../src/runner/explain/identity/failures.t
 import { recordRun } from '../../../../src/runner/explain/recording.ts';
 import { tellCluster } from '../../../../src/runner/explain/trail/tell-cluster.ts';
 import { AcceptedKeys } from '../../../../src/runner/search/accepted/accepted-keys.ts';
-import {
-  hasShortKey,
-  listPreviousKeys,
-  shortenKey,
-} from '../../../../src/runner/search/accepted/failure-key.ts';
+import { hasShortKey, shortenKey } from '../../../../src/runner/search/accepted/failure-key.ts';
+import { listPreviousKeys } from '../../../../src/runner/search/accepted/released-keys.ts';
 import { runHooked } from '../../baseline/hooked-store.ts';
 
 const LOST = 'acknowledged-writes: an acknowledged write is lost (db)';
