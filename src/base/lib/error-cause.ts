@@ -55,7 +55,7 @@ const AFTER_MESSAGE =
 /** So many frames are quoted of a stack that begins with the innermost, as those of Go, Node and Java do. */
 const INNER_FRAMES = 2;
 
-/** Digests depend on this pattern, since it chooses the lines that the error of an ended program quotes. */
+/** This pattern chooses the lines that the error of an ended program quotes. */
 const ERROR_WORD = /(?:error|exception)\b|\b(?:fatal|panic|panicked|emerg|assertion)\b/i;
 /** Such as `TypeError: no name`. */
 const NAMED_ERROR = /^[\w.$]*(?:Error|Exception)\b[^:]*: /;

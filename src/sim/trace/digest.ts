@@ -45,7 +45,7 @@ export class Digest {
   readonly #reader: EventReader | undefined;
   #eventCount = 0;
   #hashedCount = 0;
-  // The first two initial values of SHA-256. They are arbitrary, but recorded digests depend on them.
+  // The first two initial values of SHA-256. They are arbitrary.
   #high = 0x6a09e667;
   #low = 0xbb67ae85 | 0;
 

@@ -30,7 +30,7 @@ export interface TraceFormat {
   readonly getTimerInstance: (timer: Timer) => number;
 }
 
-/** An arbitrary hash seed. Recorded digests depend on it. */
+/** An arbitrary hash seed. */
 const CUSTOM_MESSAGE_SEED = 90;
 
 export function hashCustomMessage(message: CustomMessage): number {

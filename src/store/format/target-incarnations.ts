@@ -4,7 +4,7 @@ import { object } from '../../base/codec/object.ts';
 import { node } from '../../sim/trace/fields/ids.ts';
 import type { NodeIncarnation } from '../node/replication/target-incarnations.ts';
 
-/** The incarnation (boot) of each node that a request is meant for. Not part of the released JSON trace. */
+/** The incarnation (boot) of each node that a request is meant for. Left out of the JSON trace. */
 export const targetIncarnations = optional(
   omittedFromJson(list(object<NodeIncarnation>({ node, incarnation: uint }))),
 );

@@ -40,7 +40,7 @@ const TRUNCATE_AFTER_BYTES = 4 * 1024 * 1024;
  * as a short step, and most programs set their timers at startup.
  */
 const STEPS_PER_TIMED_WAIT_CHECK = 50;
-/** Only the tracer can put timers on virtual time. This text can enter a trace, so digests depend on it. */
+/** Only the tracer can put timers on virtual time. */
 const TIMED_WAIT_MESSAGE =
   'it waits for a time (a timer, a sleep or a timeout), and there is no tracer here that gives it that of the simulation';
 

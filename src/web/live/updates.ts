@@ -8,8 +8,8 @@ export interface ClusterUpdate {
   readonly ring: RingInfo | null;
   /** The faults of the last hour, newest first. */
   readonly faults: readonly NodeFault[];
-  /** Whether the nodes write flight records, which replaying a fault needs. Older controllers omit it. */
-  readonly replays_faults?: boolean;
+  /** Whether the nodes write flight records, which replaying a fault needs. */
+  readonly replays_faults: boolean;
 }
 
 /** A pause or exit of a node's process. Times are Unix time in milliseconds. */
