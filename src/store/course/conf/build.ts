@@ -1,8 +1,8 @@
-import { formatCount } from '../../../base/lib/words.ts';
 import { must, unreachable } from '../../../base/lib/assert.ts';
 import { compareText } from '../../../base/lib/order.ts';
 import { Dice, openStream } from '../../../base/lib/random.ts';
 import { NEVER, type Ratio } from '../../../base/lib/ratio.ts';
+import { formatCount } from '../../../base/lib/words.ts';
 import type { Key } from '../../../base/model/ids.ts';
 import type { Operation } from '../../../base/model/operation.ts';
 import type { Act, UnnumberedAct } from '../../../sim/scenario/act.ts';

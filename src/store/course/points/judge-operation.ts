@@ -57,10 +57,14 @@ function formatCounts(results: readonly ResultRecord[], role: 'replica' | 'coord
   if (results.length === 0) return `no ${role} answered`;
   const format = (count: number, verb: string): readonly string[] => {
     if (count === 0) return [];
-    return [`${count === 1 && role === 'coordinator' ? 'the coordinator' : formatCount(count, role)} ${verb}`];
+    return [
+      `${count === 1 && role === 'coordinator' ? 'the coordinator' : formatCount(count, role)} ${verb}`,
+    ];
   };
   const successCount = results.filter(({ success }) => success).length;
-  return [...format(successCount, VERBS.success), ...format(results.length - successCount, VERBS.fail)].join(', ');
+  return [...format(successCount, VERBS.success), ...format(results.length - successCount, VERBS.fail)].join(
+    ', ',
+  );
 }
 
 function findResultViolation(

@@ -250,12 +250,18 @@ test('an empty log earns nothing in the store, where everything could be earned'
 });
 
 test('what was seen is said in a few words', (t) => {
-  t.is(grade('create', createLog(10)).rows[0]?.seen, 'for each key, 3 replicas succeeded, the coordinator succeeded');
+  t.is(
+    grade('create', createLog(10)).rows[0]?.seen,
+    'for each key, 3 replicas succeeded, the coordinator succeeded',
+  );
   t.is(
     grade('create', without(isLineOf('server', 7))(createLog(10))).rows[0]?.seen,
     'key key07: 2 replicas succeeded, the coordinator succeeded; expected: 3 replicas succeeded, the coordinator succeeded',
   );
-  t.is(grade('read', logWithFailures('read')).rows[TWO_DOWN]?.seen, '1 replica succeeded, the coordinator failed');
+  t.is(
+    grade('read', logWithFailures('read')).rows[TWO_DOWN]?.seen,
+    '1 replica succeeded, the coordinator failed',
+  );
   t.is(
     grade('read', before('[275]', COPY)(logWithFailures('read'))).rows[TWO_DOWN]?.seen,
     'server create at 250, transID=200, key=key00: no such operation (a repair must not log a server line)',
