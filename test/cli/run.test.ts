@@ -45,7 +45,7 @@ test('a run prints labels, and result.json keeps the released title and criteria
   t.is(points.rows[2].seen, '1 replica succeeded, the coordinator failed');
 });
 
-test('explain, replay and the page show the labels of a run', (t) => {
+test('explain, replay and the page show the title and criteria of a run', (t) => {
   const folder = temporaryFolder(t);
   const run = (...words: string[]) =>
     runApplication([...words, join(testcases, 'update.conf')], folder).stdout;
@@ -56,7 +56,7 @@ test('explain, replay and the page show the labels of a run', (t) => {
     '',
   );
   t.regex(page, /quorum updates on 10 nodes.*an update fails when two of three replicas are down/s);
-  for (const { claim } of listGradedSteps('update')) t.false(page.includes(claim), claim);
+  for (const { claim } of listGradedSteps('update')) t.true(page.includes(claim), claim);
 });
 
 test('the command that a run prints reproduces it', (t) => {
