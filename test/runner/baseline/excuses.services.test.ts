@@ -4,7 +4,7 @@ import { TraceIndex } from '../../../src/check/trace/trace-index.ts';
 import { findFailures } from '../../../src/runner/explain/identity/failures.ts';
 import { judgePanics } from '../../../src/runner/run/recovery/judge-panics.ts';
 import { simulate } from '../../../src/runner/run/simulate.ts';
-import { listPreviousKeys } from '../../../src/runner/search/accepted/failure-key.ts';
+import { listPreviousKeys } from '../../../src/runner/search/accepted/released-keys.ts';
 import { RESTART, runHooked } from './hooked-store.ts';
 
 const SKEW = '{ at: 100, clock: { host: db1, offset: 2000 }, until: 400 }';
