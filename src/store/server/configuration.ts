@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { majorityOf } from '../../base/lib/numbers.ts';
 import { findSimilarName } from '../../base/lib/similar-name.ts';
 import { NODE_SETTINGS, type NodeSetting } from './node-settings.ts';
 import { ServeError } from './serve-error.ts';
@@ -65,6 +66,14 @@ function formatProblem(name: string, value: unknown, nameInSource: string): stri
 /** Converts `maxValueBytes` to `max-value-bytes`. */
 export function toKebabCase(name: string): string {
   return name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
+}
+
+/**
+ * Returns how many nodes a new cluster waits for. An empty node cannot know whether it is new or has lost its
+ * folder, so by default it does not serve alone if its settings tell of other nodes.
+ */
+export function countExpectedNodes({ expectNodes, replicas = 1, join, scan }: Configuration): number {
+  return expectNodes ?? majorityOf(Math.max(replicas, new Set(join).size, scan === undefined ? 1 : 2));
 }
 
 /** Throws `ServeError` if other machines would have access without a token. */

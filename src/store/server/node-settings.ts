@@ -31,7 +31,8 @@ export const MAX_REPLICAS = 7;
 export const NODE_SETTINGS = {
   data: {
     type: textType('a folder'),
-    help: 'data folder; without it, data is kept in memory only',
+    defaultText: 'orrery-data/node-PORT; for cluster, out/cluster',
+    help: 'data folder',
     scope: 'own',
   },
   storage: {
@@ -50,10 +51,10 @@ export const NODE_SETTINGS = {
     help: `replication factor of a new cluster, 1 to ${MAX_REPLICAS}`,
     scope: 'own',
   },
-  /** Only the founding node uses this. */
+  /** `countExpectedNodes` has the default. */
   expectNodes: {
     type: integerType(1, 10_000),
-    defaultValue: 1,
+    defaultText: 'a majority of --replicas or --join; 2 with --scan',
     help: 'nodes that a new cluster waits for before it serves',
     scope: 'serve',
   },
@@ -92,7 +93,7 @@ export const NODE_SETTINGS = {
   insecure: {
     type: BOOLEAN_TYPE,
     defaultValue: false,
-    help: 'allow access from other machines without a token',
+    help: 'allow access from other machines and under any host name without a token',
   },
   /** Raise it on machines under heavy load. */
   operationTimeoutMs: {

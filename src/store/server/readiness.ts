@@ -46,7 +46,7 @@ export function findUnreadyReason(state: ReadinessState): string | undefined {
   if (runtime.gatedNode.hasLostEntries)
     return formatDataLoss(runtime.core.epoch?.owners.length === 1) + advice;
   if (runtime.core.isForming)
-    return `it answers no reads and accepts no writes before the cluster has ${expectedNodes} nodes${failureSuffix}: start the others with --join. If the cluster has existed before, start its nodes with their data folders`;
+    return `it answers no reads and accepts no writes before the cluster has ${expectedNodes} nodes${failureSuffix}: start the others with --join, or give a single node --expect-nodes 1. If the cluster has existed before, start its nodes with their data folders`;
   if (!runtime.core.isOwner)
     return (
       findWrongClock(runtime.core) ??

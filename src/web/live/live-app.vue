@@ -55,7 +55,7 @@ const replicaCount = computed(() => latestReport.value?.replica_count ?? DEFAULT
 const headerStatus = computed(() => {
   if (latestReport.value === undefined) return 'looking for the cluster …';
   const upCount = cards.value.filter(({ nodeState }) => nodeState === 'up').length;
-  return `Live cluster, ${upCount} of ${formatCount(cards.value.length, 'node')} up, ${formatCount(replicaCount.value, 'replica')} of each key`;
+  return `Live cluster, ${upCount} of ${formatCount(cards.value.length, 'node')} up, ${formatCount(Math.min(replicaCount.value, cards.value.length), 'replica')} of each key`;
 });
 /** The keys of the whole cluster, retained while the list shows only one node's keys. */
 const allKeys = ref<readonly string[]>();

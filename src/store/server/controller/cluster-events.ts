@@ -11,10 +11,7 @@ const STATUS_BY_STATE: Readonly<Record<WorkerState, string>> = {
 };
 
 /** Builds the body of the controller's `GET /status`, in which each worker (a node's process) is a "node". */
-export function describeWorkers(
-  { workers, upWorkers }: WorkerPool,
-  { replicas }: Pick<ControllerOptions, 'replicas'>,
-) {
+export function describeWorkers({ workers, upWorkers, replicas }: WorkerPool) {
   return {
     status: getClusterStatus(upWorkers.length, workers.length),
     replica_count: replicas,
@@ -42,11 +39,11 @@ function getClusterStatus(upCount: number, workerCount: number): string {
  */
 export async function* readClusterEvents(
   pool: WorkerPool,
-  options: Pick<ControllerOptions, 'replicas' | 'replayIncident'>,
+  options: Pick<ControllerOptions, 'replayIncident'>,
 ): AsyncGenerator<readonly [event: string, value: unknown]> {
   const ring = await getFromAnyNode(pool, '/ring');
   const clusterUpdate = {
-    ...describeWorkers(pool, options),
+    ...describeWorkers(pool),
     ring: ring?.status === 200 ? JSON.parse(ring.body) : null,
     faults: pool.faults.recentFaults(Date.now()),
     replays_faults: options.replayIncident !== undefined,
