@@ -22,8 +22,6 @@ import { hasTransactionKeys, readTransactionPages, restoreTransactionKey } from 
 
 const CONCURRENT_REQUESTS = 64;
 const MAX_KEYS_PER_PAGE = 2_000;
-/** Page size for nodes that list keys without values, since each key then needs its own request. */
-const MAX_SINGLE_READS = 64;
 /** A page slower than this halves the page size, so that large values do not exhaust a node's memory. */
 const SLOW_PAGE_MS = 1_000;
 /** Attempts per request. There is no pause between them, because the client backs off within each. */
@@ -127,9 +125,7 @@ type KeyResult =
 
 /** The response body of `GET /kv`. */
 interface ListedPage {
-  /** Keys with their values. Version 0.1 nodes send only `keys`. */
-  readonly results?: Readonly<Record<string, KeyResult>>;
-  readonly keys?: readonly string[];
+  readonly results: Readonly<Record<string, KeyResult>>;
   readonly cursor?: string;
 }
 
@@ -144,13 +140,10 @@ async function* readPages(client: Client): AsyncGenerator<readonly SavedKey[]> {
     const page = await listKeys(client, pageSize, cursor);
     const isSlow = performance.now() - startedAt > SLOW_PAGE_MS;
     pageSize = isSlow ? Math.max(1, Math.floor(pageSize / 2)) : Math.min(MAX_KEYS_PER_PAGE, 2 * pageSize);
-    const results: Readonly<Record<string, KeyResult>> = page.results ?? {};
     const savedKeys = await Promise.all(
-      (page.keys ?? Object.keys(results).sort(compareText)).map((key) => {
-        const result = results[key];
-        // A value is missing if the node sent only keys, or if its read failed.
-        return result === undefined || 'outcome' in result ? readKey(client, key) : toSavedKey(key, result);
-      }),
+      Object.entries(page.results)
+        .sort(([a], [b]) => compareText(a, b))
+        .map(([key, result]) => ('outcome' in result ? readKey(client, key) : toSavedKey(key, result))),
     );
     return { savedKeys: savedKeys.flatMap((savedKey) => savedKey ?? []), nextCursor: page.cursor };
   }
@@ -165,14 +158,12 @@ async function* readPages(client: Client): AsyncGenerator<readonly SavedKey[]> {
   }
 }
 
-/** Fetches one page of keys. If the node rejects the request for values (version 0.1), asks without them. */
+/** Fetches one page of keys with their values. */
 async function listKeys(client: Client, limit: number, cursor: string | undefined): Promise<ListedPage> {
   // The empty prefix matches all keys.
   const path = `/kv?prefix=&${cursor === undefined ? '' : `cursor=${cursor}&`}`;
-  const sendListRequest = (query: string) => sendWithRetries(() => client.ask('GET', path + query));
-  const response = await sendListRequest(`limit=${limit}&values=true&expires=true`);
-  const { status, body } =
-    response.status === 400 ? await sendListRequest(`limit=${Math.min(limit, MAX_SINGLE_READS)}`) : response;
+  const query = `limit=${limit}&values=true&expires=true`;
+  const { status, body } = await sendWithRetries(() => client.ask('GET', path + query));
   if (status !== 200) throw badInput(`keys cannot be listed: ${describeFailure(body)}`);
   return body as ListedPage;
 }
