@@ -7,7 +7,7 @@ import type {
   UntypedServiceImplementation,
 } from '@grpc/grpc-js';
 import { status as grpcStatus } from '@grpc/grpc-js';
-import { stringifyDeep } from '../../../base/lib/json.ts';
+import { parseKeepingValues } from '../rest/stored-json.ts';
 import { getHttpStatus, startTiming } from '../grpc/call-metrics.ts';
 import {
   createGrpcError,
@@ -78,7 +78,7 @@ function toTransactionBody({ checks, reads, puts, deletes }: Request): string {
   return `{"put":[${put.join()}],${JSON.stringify({ check, read: reads, delete: deletes }).slice(1)}`;
 }
 
-const toEntry = ({ value, ...fields }: Fields) => ({ ...fields, value: stringifyDeep(value) });
+const toEntry = ({ value, ...fields }: Fields) => ({ ...fields, value: String(value) });
 const toLock = ({ ttl_ms: ttlMs, ...fields }: Fields) => toEntry({ ...fields, ttlMs });
 
 function toTransactionReply({ check, read = {}, rev, repeated }: Fields): object {
@@ -169,7 +169,7 @@ async function serve(
         },
       },
     });
-    return { reply: method.toReply(JSON.parse(reply.body) as Fields), httpStatus: 200 };
+    return { reply: method.toReply(parseKeepingValues(reply.body)), httpStatus: 200 };
   } catch (error) {
     // A failed check and a lock that is held are replies.
     if (error instanceof DetailedProblem && error.status === 409)

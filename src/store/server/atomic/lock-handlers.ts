@@ -5,11 +5,12 @@ import { LOCK_CELLS } from '../../node/transactions/cell.ts';
 import { parseKeyInPath, QueryParameters } from '../rest/parameters.ts';
 import { DetailedProblem, Problem } from '../rest/problem.ts';
 import { jsonReply } from '../rest/reply.ts';
+import { StoredJson } from '../rest/stored-json.ts';
 import { parseAcquisition, parseLockChange } from './bodies.ts';
 import { type AtomicHandler, PAGE_PARAMETERS, run, toCursor, toPageRequest } from './call.ts';
 
 export function describeLock({ name, holder, value, token, ttl }: HeldLock): object {
-  return { name, holder, value: JSON.parse(value) as unknown, token, ttl_ms: ttl };
+  return { name, holder, value: new StoredJson(value), token, ttl_ms: ttl };
 }
 
 export const handleAcquire: AtomicHandler = async (call) => {

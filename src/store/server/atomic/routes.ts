@@ -1,4 +1,4 @@
-import { stringifyDeep } from '../../../base/lib/json.ts';
+import { formatJson, StoredJson } from '../rest/stored-json.ts';
 import { LIMITS } from '../limits.ts';
 import { readBody } from '../rest/body.ts';
 import { startEventStream } from '../rest/event-stream.ts';
@@ -90,8 +90,8 @@ function formatEvent(event: CellEvent): string {
   const { key, content, lock } = event;
   let fields: object = { deleted: true };
   if (lock !== undefined) fields = { value: describeLock(lock) };
-  if (content !== undefined) fields = { value: JSON.parse(content.value) as unknown, rev: content.rev };
-  return `event: changed\ndata: ${stringifyDeep({ key, ...fields })}\n\n`;
+  if (content !== undefined) fields = { value: new StoredJson(content.value), rev: content.rev };
+  return `event: changed\ndata: ${formatJson({ key, ...fields })}\n\n`;
 }
 
 const TEXT = { type: 'string' };
@@ -141,7 +141,7 @@ const TOKEN = queryParameter('token', INTEGER, 'token of the lock, unless the bo
 
 const ERRORS = {
   400: problemResponse('Bad request'),
-  501: problemResponse('A node is too old, or the cluster has --capacity'),
+  501: problemResponse('The cluster has --capacity'),
   503: problemResponse('Timed out; `outcome` is `failed` or `unknown`'),
 };
 const WRITE_ERRORS = {

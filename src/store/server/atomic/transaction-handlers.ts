@@ -11,6 +11,7 @@ import { extractValue } from '../rest/kv-value.ts';
 import { parseKeyInPath, parseRepeatedHeader, QueryParameters } from '../rest/parameters.ts';
 import { badRequest, DetailedProblem, Problem } from '../rest/problem.ts';
 import { type HttpReply, jsonReply } from '../rest/reply.ts';
+import { StoredJson } from '../rest/stored-json.ts';
 import { parseTransaction } from './bodies.ts';
 import {
   type AtomicCall,
@@ -60,7 +61,7 @@ function describeFailure(check: TransactionCheck | undefined): string {
 }
 
 function describeValue(call: AtomicCall, { value, rev, expires }: RevisedValue): object {
-  return { value: JSON.parse(value) as unknown, rev, expires: call.atomics.toUnixTime(expires) };
+  return { value: new StoredJson(value), rev, expires: call.atomics.toUnixTime(expires) };
 }
 
 const describeEntry = (call: AtomicCall, entry: KeyedValue) => ({

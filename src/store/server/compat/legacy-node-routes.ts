@@ -2,7 +2,8 @@ import type { Operation, OperationResult } from '../../../base/model/operation.t
 import type { NodeContext } from '../rest/node-routes.ts';
 import { QueryParameters } from '../rest/parameters.ts';
 import { Problem } from '../rest/problem.ts';
-import { type HttpReply, jsonReply } from '../rest/reply.ts';
+import type { HttpReply } from '../rest/reply.ts';
+import type { LegacyReply } from '../rest/router.ts';
 import { dumpRecords } from '../rest/status-routes.ts';
 import type { RequestQueue } from '../runtime/request-queue.ts';
 import { requireKey, requireParameter } from './legacy-request.ts';
@@ -15,13 +16,13 @@ export function handleLegacyNodeRoute(
   { node, ringChanges }: NodeContext,
   path: string,
   query: string,
-): HttpReply | Promise<HttpReply> | undefined {
+): LegacyReply | Promise<LegacyReply> {
   switch (path) {
     case '/getKey':
     case '/setKey':
       return handleKeyRoute(node.requestQueue, path, new QueryParameters(query, 'any'));
     case '/getData':
-      return jsonReply(dumpRecords(node));
+      return { pieces: dumpRecords(node) };
     // Older controllers call this to shrink the cluster: the node hands over its keys and exits.
     case '/pop':
       return ringChanges.leave();

@@ -17,7 +17,7 @@ import {
 } from './openapi.ts';
 import { QueryParameters } from './parameters.ts';
 import { Problem } from './problem.ts';
-import { jsonReply } from './reply.ts';
+import { jsonReply, sendPieces } from './reply.ts';
 import { parseRemovalMode, type RingChanges } from './ring-changes.ts';
 import type { Route } from './route-table.ts';
 import {
@@ -107,8 +107,8 @@ export const NODE_ROUTES: Readonly<Record<string, Route<NodeContext>>> = {
         'maximum number of keys; 100 by default if `key` is given',
       ),
     ],
-    handle: ({ node }, { query }) =>
-      jsonReply(dumpRecords(node, query === '' ? undefined : new QueryParameters(query, ['key', 'limit']))),
+    handle: ({ node }, { query, response }) =>
+      sendPieces(response, dumpRecords(node, query === '' ? undefined : new QueryParameters(query, ['key', 'limit']))),
   },
   'GET /metrics': {
     summary: 'Metrics for Prometheus',

@@ -1,4 +1,4 @@
-import { stringifyDeep } from '../../../base/lib/json.ts';
+import { formatJson } from './stored-json.ts';
 
 /**
  * An HTTP error in the Problem Details format (RFC 9457). Route handlers throw it, and the router sends it as
@@ -34,7 +34,7 @@ export class DetailedProblem extends Problem {
   }
 
   override get body(): string {
-    return stringifyDeep({ ...(JSON.parse(super.body) as object), ...this.fields });
+    return formatJson({ ...(JSON.parse(super.body) as object), ...this.fields });
   }
 }
 
