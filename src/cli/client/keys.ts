@@ -47,8 +47,8 @@ export async function put(flags: PutFlags): Promise<ExitStatus> {
   const client = createClient(flags);
   const value = parse(flags.value === PIPED_VALUE ? await readStandardInput() : flags.value);
   if (flags.ifAbsent === true) return sendAndPrint(client, () => client.create(key, value, { ttlMs }));
-  const etag = flags.ifPresent === true ? '*' : findEtag(ifValue, parse);
-  return sendAndPrint(client, () => client.put(key, value, { level, ttlMs, keepTtl, etag }));
+  const condition = flags.ifPresent === true ? { etag: '*' } : toCondition(ifValue, parse);
+  return sendAndPrint(client, () => client.put(key, value, { level, ttlMs, keepTtl, ...condition }));
 }
 
 export function deleteKeys(
@@ -59,8 +59,8 @@ export function deleteKeys(
   const client = createClient(flags);
   if (prefix !== undefined) return sendAndPrint(client, () => client.deletePrefix(prefix, { level }));
   if (key === undefined) throw badUsage('delete needs a key, or --prefix');
-  const etag = findEtag(ifValue, parseValueArgument);
-  return sendAndPrint(client, () => client.delete(key, { level, etag }));
+  const condition = toCondition(ifValue, parseValueArgument);
+  return sendAndPrint(client, () => client.delete(key, { level, ...condition }));
 }
 
 /** Prints one line per key, until there are no more or stdout is closed. */
@@ -99,9 +99,9 @@ function formatEntry({ key, value }: ListEntry): string {
   return value === undefined ? key : `${key} = ${stringifyDeep(value)}`;
 }
 
-/** Returns the ETag that a node gives to this value. */
-function findEtag(text: string | undefined, parse: (text: string) => unknown): string | undefined {
-  return text === undefined ? undefined : computeEtag(stringifyDeep(parse(text)));
+/** Returns the option with the ETag that a node gives to this value. */
+function toCondition(text: string | undefined, parse: (text: string) => unknown): { readonly etag?: string } {
+  return text === undefined ? {} : { etag: computeEtag(stringifyDeep(parse(text))) };
 }
 
 async function readStandardInput(): Promise<string> {

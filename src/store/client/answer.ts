@@ -1,4 +1,4 @@
-/** A node's HTTP response, as returned by `Client`. Error statuses are returned too, not thrown. */
+/** A node's HTTP response, as returned by `Client`. Its status is a success, 404, 409 or 412. */
 export interface Answer {
   readonly status: number;
   /** The parsed JSON, or the raw text if the response is not JSON. */

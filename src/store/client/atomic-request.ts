@@ -1,5 +1,6 @@
 /** What the client's transactions and locks share: how they send a request, and their errors. */
 import type { Answer } from './answer.ts';
+import { describeRefusal, findOutcome } from './errors.ts';
 import type { RetriedRequest } from './retrying-sender.ts';
 
 /** A request that may be sent twice: it changes nothing, or has an `idempotencyKey`, or is harmless to repeat. */
@@ -37,18 +38,10 @@ export class LockLostError extends AtomicError {
   }
 }
 
-/** Returns the error for a response that is no success. A 5xx from a proxy says nothing about the outcome. */
-export function toAtomicError({ status, body, address }: Answer): AtomicError {
-  const { title, detail, outcome } = (body ?? {}) as { title?: string; detail?: string; outcome?: string };
-  if (status === 404 && title !== undefined)
-    return new AtomicError(
-      `${address} has no transactions and locks: name nodes, and upgrade all of them`,
-      status,
-    );
-  const isUnknown = outcome === 'unknown' || status === 500 || (status > 500 && title === undefined);
-  return new AtomicError(
-    detail ?? `the response has status ${status}`,
-    status,
-    isUnknown ? 'unknown' : 'failed',
-  );
+/** Returns the error for a response that is no success. */
+export function toAtomicError(answer: Answer): AtomicError {
+  const { status, body, address } = answer;
+  const isUnknownRoute = status === 404 && (body as { title?: string } | undefined)?.title !== undefined;
+  const message = isUnknownRoute ? `${address} has no transactions and locks: name nodes, not the controller` : describeRefusal(answer);
+  return new AtomicError(message, status, findOutcome(answer));
 }

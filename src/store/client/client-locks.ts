@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { ArgumentEncoder } from './arguments.ts';
+import { checkArguments, copyArgument } from './arguments.ts';
 import { LockLostError, type SendRepeatable } from './atomic-request.ts';
 import { UnreachableError } from './errors.ts';
 import { type Lease, RenewedLease } from './lease.ts';
@@ -9,15 +9,13 @@ import { waitAtMost } from './retry.ts';
 /** The waits and leases of one client, which end when it closes. */
 export class ClientLocks {
   readonly #send: SendRepeatable;
-  readonly #encoder: ArgumentEncoder;
   readonly #waits = new Set<AbortController>();
   readonly #leases = new Map<RenewedLease, 'lock' | 'campaign'>();
   readonly #calls = new Set<Promise<unknown>>();
   #closeReason: Error | undefined;
 
-  constructor(send: SendRepeatable, encoder: ArgumentEncoder) {
+  constructor(send: SendRepeatable) {
     this.#send = send;
-    this.#encoder = encoder;
   }
 
   campaign(name: string, value: unknown, options: LockOptions): Promise<Lease> {
@@ -55,16 +53,15 @@ export class ClientLocks {
     value: unknown,
     options: LockOptions,
   ): Promise<RenewedLease> {
-    this.#encoder.checkKey(method, name);
-    this.#encoder.checkOptions(method, options);
-    const wait = new LockWait(this.#send, name, this.#encoder.copy(`the value of ${method}`, value), options);
+    checkArguments(method, name, options);
+    const wait = new LockWait(this.#send, name, copyArgument(`the value of ${method}`, value), options);
     if (this.#closeReason !== undefined) throw this.#closeReason;
     const abort = new AbortController();
     const signal = options.signal ? AbortSignal.any([abort.signal, options.signal]) : abort.signal;
     this.#waits.add(abort);
     try {
       const grant = await wait.run(signal);
-      const lease = new RenewedLease(this.#send, this.#encoder, grant, grant.sentAt);
+      const lease = new RenewedLease(this.#send, grant, grant.sentAt);
       if (signal.aborted) await lease.release();
       signal.throwIfAborted();
       if (!lease.ended.aborted) this.#leases.set(lease, method);

@@ -1,3 +1,5 @@
+import type { Answer } from './answer.ts';
+
 /** What a user can do about a failed request. */
 export const ADVICE_TEXTS = {
   noNode: 'start a node there, or list other addresses in the option nodes',
@@ -10,6 +12,43 @@ export const ADVICE_TEXTS = {
 } as const;
 
 export type Advice = keyof typeof ADVICE_TEXTS;
+
+/** `failed`: the request changed nothing, and never will. `unknown`: it may have, or may yet. */
+export type Outcome = 'failed' | 'unknown';
+
+/** A node's error has an `outcome`, or the `title` of a refusal. A proxy's has neither. */
+type ErrorBody = Readonly<Partial<Record<'outcome' | 'title' | 'detail', string>>>;
+
+/** Returns what an error response says about a write. A proxy can send a 5xx after it has passed the request on. */
+export function findOutcome({ status, body }: Answer): Outcome {
+  const { outcome, title } = (body ?? {}) as ErrorBody;
+  if (outcome !== undefined) return outcome === 'failed' ? 'failed' : 'unknown';
+  return status === 500 || (status > 500 && title === undefined) ? 'unknown' : 'failed';
+}
+
+export function describeRefusal({ status, body }: Answer): string {
+  return (body as ErrorBody | null | undefined)?.detail ?? `the response has status ${status}`;
+}
+
+/** Thrown for a response with an error status other than 404, 409 and 412. */
+export class RefusedError extends Error {
+  override readonly name = 'RefusedError';
+  readonly status: number;
+  readonly outcome: Outcome;
+  /** The parsed JSON, or the raw text if the response is not JSON. */
+  readonly body: unknown;
+  /** The `host:port` of the node that responded. */
+  readonly address: string;
+
+  constructor(answer: Answer, outcome: Outcome) {
+    const warning = outcome === 'unknown' ? '; the change may have happened' : '';
+    super(`${answer.address} answered ${answer.status}: ${describeRefusal(answer)}${warning}`);
+    this.status = answer.status;
+    this.outcome = outcome;
+    this.body = answer.body;
+    this.address = answer.address;
+  }
+}
 
 /** A request that got no response. The message is `problem` followed by the text of `advice`, if any. */
 class RequestError extends Error {
@@ -30,6 +69,7 @@ class RequestError extends Error {
 /** Thrown when no node could be reached. The request was never sent, so it had no effect. */
 export class UnreachableError extends RequestError {
   override readonly name = 'UnreachableError';
+  readonly outcome: Outcome = 'failed';
 }
 
 /** Thrown when a node may have received the request but did not respond. A write may still take effect. */
@@ -37,6 +77,7 @@ export class UnansweredError extends RequestError {
   override readonly name = 'UnansweredError';
   /** Whether the request was to change something. */
   readonly isWrite: boolean;
+  readonly outcome: Outcome;
 
   constructor(
     problem = '',
@@ -44,6 +85,7 @@ export class UnansweredError extends RequestError {
   ) {
     super(problem, options);
     this.isWrite = options.isWrite ?? false;
+    this.outcome = this.isWrite ? 'unknown' : 'failed';
   }
 }
 

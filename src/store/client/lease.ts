@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Answer } from './answer.ts';
-import type { ArgumentEncoder } from './arguments.ts';
+import { encodeArgument } from './arguments.ts';
 import {
   LockLostError,
   type RepeatableRequest,
@@ -36,7 +36,6 @@ export class RenewedLease implements Lease {
   readonly token: number;
   readonly #send: SendRepeatable;
   readonly #ttlMs: number;
-  readonly #encoder: ArgumentEncoder;
   readonly #abort = new AbortController();
   readonly #ended = new AbortController();
   #lossTimer: NodeJS.Timeout | undefined;
@@ -46,14 +45,12 @@ export class RenewedLease implements Lease {
 
   constructor(
     send: SendRepeatable,
-    encoder: ArgumentEncoder,
     { name, token, ttlMs }: { name: string; token: number; ttlMs: number },
     sentAt: number,
   ) {
     this.name = name;
     this.token = token;
     this.#send = send;
-    this.#encoder = encoder;
     this.#ttlMs = ttlMs;
     this.#trustFrom(sentAt);
     void this.#keepRenewing();
@@ -104,7 +101,7 @@ export class RenewedLease implements Lease {
 
   async #renew(value: unknown): Promise<Answer> {
     const sentAt = performance.now();
-    const body = this.#encoder.encode('the value of update', { token: this.token, value });
+    const body = encodeArgument('the value of update', { token: this.token, value });
     const answer = await this.#send({ ...createLockRequest('PUT', this.name), body, isUrgent: true });
     if (answer.status === 200 && !this.ended.aborted && sentAt > this.#sentAt) this.#trustFrom(sentAt);
     if (answer.status === 409) this.#end(new LockLostError(this.name, 'its lease has ended'));

@@ -25,7 +25,7 @@ export interface ClientOptions {
   readonly traceparent?: (() => string | undefined) | undefined;
   /** Turns on the client-side read cache, which is off by default. */
   readonly cache?: CacheOptions | undefined;
-  /** Throws a `TypeError` for an argument that cannot be used as it was given. By default that is a process warning. */
+  /** Has no effect: an argument that cannot be used as it was given is always a `TypeError`. */
   readonly strict?: boolean | undefined;
 }
 

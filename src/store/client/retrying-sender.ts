@@ -5,7 +5,6 @@ import {
   backOff,
   findFailure,
   maxBackoffMs,
-  mayHaveTakenEffect,
   RETRY_RULES,
   type RequestKind,
   tellsOutcome,
@@ -87,7 +86,7 @@ export class RetryingSender {
       if (result.kind === 'answered') this.#ring.markOutdated();
       else this.#ring.markUnresponsive(address);
       // From now on, the node must check whether an earlier attempt has already taken effect.
-      if (mayHaveTakenEffect(result) && 'idempotency-key' in headers)
+      if (doubtful !== undefined && 'idempotency-key' in headers)
         headers = { ...headers, 'idempotency-repeated': 'true' };
 
       const isRoundOver = (attempt + 1) % addresses.length === 0;

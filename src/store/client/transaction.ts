@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { stringifyDeep } from '../../base/lib/json.ts';
 import type { Answer } from './answer.ts';
-import type { ArgumentEncoder } from './arguments.ts';
+import { checkKey, copyArgument, encodeArgument } from './arguments.ts';
 import { LockLostError, type SendRepeatable, toAtomicError } from './atomic-request.ts';
 import type { RetryTurns } from './retry-turns.ts';
 
@@ -63,7 +63,6 @@ export function getConflictPauseMs(attempt: number, attemptMs: number, random = 
 
 export async function sendTransaction(
   send: SendRepeatable,
-  encoder: ArgumentEncoder,
   request: TransactionRequest,
 ): Promise<Answer> {
   const { check = [], read = [], put = [], delete: deleted = [] } = request;
@@ -75,7 +74,7 @@ export async function sendTransaction(
     method: 'POST',
     path: '/txn',
     routingKey,
-    body: encoder.encode('the request of txn', request),
+    body: encodeArgument('the request of txn', request),
     isRead,
     idempotencyKey,
   });
@@ -85,21 +84,20 @@ export async function sendTransaction(
 export async function transact<Result>(
   {
     send,
-    encoder,
     turns,
-  }: { readonly send: SendRepeatable; readonly encoder: ArgumentEncoder; readonly turns: RetryTurns },
+  }: { readonly send: SendRepeatable; readonly turns: RetryTurns },
   work: (transaction: Transaction) => Result | Promise<Result>,
   { timeoutMs = DEFAULT_TIMEOUT_MS }: TransactOptions,
 ): Promise<Result> {
   const deadline = performance.now() + timeoutMs;
-  let outcome = await runAttempt(new OptimisticTransaction(send, encoder), work);
+  let outcome = await runAttempt(new OptimisticTransaction(send), work);
   for (let attempt = 0; outcome.kind === 'conflict'; attempt += 1) {
     const { answer, key, attemptMs, snapshotKeys }: Conflict = outcome;
     const remainingMs = deadline - performance.now();
     if (remainingMs < 0) throw toAtomicError(answer);
     await sleep(Math.min(getConflictPauseMs(attempt, attemptMs), remainingMs));
     outcome = await turns.run(key, deadline - performance.now(), async () => {
-      const transaction = new OptimisticTransaction(send, encoder);
+      const transaction = new OptimisticTransaction(send);
       await transaction.readSnapshot(snapshotKeys);
       return runAttempt(transaction, work);
     });
@@ -152,21 +150,19 @@ class OptimisticTransaction implements Transaction {
   /** `value` is undefined for a deletion. */
   readonly #writes = new Map<string, { readonly value: unknown; readonly ttlMs?: number | undefined }>();
   readonly #fences: { readonly lock: string; readonly token: number }[] = [];
-  readonly #encoder: ArgumentEncoder;
   /** Values of one moment. A function that only reads these needs no check, so no writer can make it repeat. */
   #snapshot = new Map<string, ReadValue | null>();
   #pendingReadCount = 0;
   #isOver = false;
 
-  constructor(send: SendRepeatable, encoder: ArgumentEncoder) {
+  constructor(send: SendRepeatable) {
     this.#send = send;
-    this.#encoder = encoder;
   }
 
   /** If the node refuses to read the keys together, they are read one by one. */
   async readSnapshot(keys: readonly string[]): Promise<void> {
     if (keys.length === 0) return;
-    const { status, body } = await sendTransaction(this.#send, this.#encoder, { read: keys });
+    const { status, body } = await sendTransaction(this.#send, { read: keys });
     if (status === 200)
       this.#snapshot = new Map(Object.entries((body as { read: Record<string, ReadValue | null> }).read));
   }
@@ -179,7 +175,7 @@ class OptimisticTransaction implements Transaction {
 
   async get<Value>(key: string): Promise<Value | undefined> {
     this.#checkOpen();
-    this.#encoder.checkKey('tx.get', key);
+    checkKey('tx.get', key);
     const written = this.#writes.get(key);
     if (written === undefined && !this.#reads.has(key)) this.#reads.set(key, this.#read(key));
     // A copy, so that changing it changes neither a later read nor a write.
@@ -189,10 +185,11 @@ class OptimisticTransaction implements Transaction {
 
   put(key: string, value: unknown, { ttlMs, ...others }: { readonly ttlMs?: number | undefined } = {}): void {
     this.#checkOpen();
+    checkKey('tx.put', key);
     const [option] = Object.keys(others);
     if (option !== undefined) throw new TypeError(`put has no option ${option}; allowed: ttlMs`);
     if (value instanceof Promise) throw new TypeError(`the value of ${key} is a promise: await it first`);
-    const copy = this.#encoder.copy('the value of tx.put', value);
+    const copy = copyArgument('the value of tx.put', value);
     if (copy === undefined)
       throw new TypeError(`JSON has no ${typeof value}: write null to ${key}, or delete it`);
     this.#writes.set(key, { value: copy, ttlMs });
@@ -200,6 +197,7 @@ class OptimisticTransaction implements Transaction {
 
   delete(key: string): void {
     this.#checkOpen();
+    checkKey('tx.delete', key);
     this.#writes.set(key, { value: undefined });
   }
 
@@ -226,7 +224,7 @@ class OptimisticTransaction implements Transaction {
     // A single read is of one moment by itself.
     const isOfOneMoment = revs.length <= 1 || revs.every(({ key }) => this.#snapshot.has(key));
     if (writes.length + fences.length === 0 && isOfOneMoment) return undefined;
-    return sendTransaction(this.#send, this.#encoder, {
+    return sendTransaction(this.#send, {
       check: [...fences, ...revs],
       put: writes.flatMap(([key, { value, ttlMs }]) =>
         value === undefined ? [] : [{ key, value, ttl_ms: ttlMs }],
