@@ -23,7 +23,7 @@ export interface BenchPlan {
   readonly durationMs: number;
   /** The weight of each verb that is used. */
   readonly mix: ReadonlyMap<Verb, number>;
-  readonly level: Level;
+  readonly level: Level | undefined;
   readonly keyCount: number;
   readonly valueBytes: number;
   readonly keysPerTransaction: number;
@@ -215,7 +215,7 @@ class Bench {
         latency_ms: latencies,
       };
     });
-    return { clients: clientCount, seconds, level, keys: this.#keyCount, value_bytes: valueBytes, results };
+    return { clients: clientCount, seconds, level: level ?? 'default', keys: this.#keyCount, value_bytes: valueBytes, results };
   }
 
   /** Returns whether all keys are gone. Gives up at the first one that cannot be deleted. */

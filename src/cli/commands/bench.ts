@@ -13,7 +13,7 @@ export const benchCommand = defineCommand({
       .option('level', {
         choices: ['one', 'quorum', 'linearizable', 'cas'] as const,
         requiresArg: true,
-        default: 'quorum' as const,
+        defaultDescription: "the node's",
         describe: 'consistency level of read, write and delete',
       })
       .option('keys', textFlagWithDefault('number of keys, which are removed afterward', '1000'))

@@ -33,7 +33,7 @@ const declareLevelFlags = (parser: Argv<GlobalFlags>) =>
   declareNodeAddressFlags(parser).option('level', {
     choices: ['one', 'quorum', 'linearizable', 'cas'] as const,
     requiresArg: true,
-    defaultDescription: 'quorum',
+    defaultDescription: "the node's",
     describe: 'consistency level',
   });
 

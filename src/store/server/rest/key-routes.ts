@@ -13,11 +13,12 @@ import {
   queryParameter,
   textResponse,
 } from './openapi.ts';
+import { DEFAULT_LEVEL } from '../settings.ts';
 import { LEVELS } from './parameters.ts';
 import type { Route, RouteCall } from './route-table.ts';
 import { handleWatch } from './watch.ts';
 
-const LEVEL_PARAMETER = queryParameter('level', { enum: LEVELS }, 'consistency level; quorum by default');
+const LEVEL_PARAMETER = queryParameter('level', { enum: LEVELS }, `consistency level; ${DEFAULT_LEVEL} by default`);
 const TIMEOUT_PARAMETER = queryParameter(
   'timeout_ms',
   { type: 'integer', minimum: 1, maximum: LIMITS.timeoutMs },
@@ -37,7 +38,7 @@ const IF_MATCH_HEADER = headerParameter('If-Match', 'ETag of the value to replac
 const IDEMPOTENCY_HEADERS = [
   headerParameter(
     'Idempotency-Key',
-    'unique ID of this write, 8 to 64 characters. A retry with the same ID is applied at most once; a different write with it gets 422. Only for POST, conditional writes and level=cas',
+    'unique ID of this write, 8 to 64 characters. A retry with the same ID is applied at most once; a different write with it gets 422. Only for POST, DELETE, conditional writes and level=cas',
   ),
   headerParameter('Idempotency-Repeated', 'true if this write may have been sent before'),
 ];
