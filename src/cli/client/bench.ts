@@ -215,7 +215,14 @@ class Bench {
         latency_ms: latencies,
       };
     });
-    return { clients: clientCount, seconds, level: level ?? 'default', keys: this.#keyCount, value_bytes: valueBytes, results };
+    return {
+      clients: clientCount,
+      seconds,
+      level: level ?? 'default',
+      keys: this.#keyCount,
+      value_bytes: valueBytes,
+      results,
+    };
   }
 
   /** Returns whether all keys are gone. Gives up at the first one that cannot be deleted. */

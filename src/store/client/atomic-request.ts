@@ -42,6 +42,8 @@ export class LockLostError extends AtomicError {
 export function toAtomicError(answer: Answer): AtomicError {
   const { status, body, address } = answer;
   const isUnknownRoute = status === 404 && (body as { title?: string } | undefined)?.title !== undefined;
-  const message = isUnknownRoute ? `${address} has no transactions and locks: name nodes, not the controller` : describeRefusal(answer);
+  const message = isUnknownRoute
+    ? `${address} has no transactions and locks: name nodes, not the controller`
+    : describeRefusal(answer);
   return new AtomicError(message, status, findOutcome(answer));
 }

@@ -1,14 +1,7 @@
 import type { Answer } from './answer.ts';
 import type { Attempt, AttemptResult, Connections } from './connections.ts';
 import { createUnansweredError, createUnreachableError, mayBeTlsMismatch } from './errors.ts';
-import {
-  backOff,
-  findFailure,
-  maxBackoffMs,
-  RETRY_RULES,
-  type RequestKind,
-  tellsOutcome,
-} from './retry.ts';
+import { backOff, findFailure, maxBackoffMs, RETRY_RULES, type RequestKind, tellsOutcome } from './retry.ts';
 import type { RingMap } from './ring-map.ts';
 import { PROBE_AFTER_MS, SilenceDetector } from './silence-detector.ts';
 

@@ -61,10 +61,7 @@ export function getConflictPauseMs(attempt: number, attemptMs: number, random = 
   return (longestMs * (1 + random)) / 2;
 }
 
-export async function sendTransaction(
-  send: SendRepeatable,
-  request: TransactionRequest,
-): Promise<Answer> {
+export async function sendTransaction(send: SendRepeatable, request: TransactionRequest): Promise<Answer> {
   const { check = [], read = [], put = [], delete: deleted = [] } = request;
   const names = [...check, ...put].map((part) => (part as { key?: string }).key ?? '');
   const [routingKey = ''] = [...names, ...read, ...deleted].sort();
@@ -82,10 +79,7 @@ export async function sendTransaction(
 
 /** Implements `Client.transact`. */
 export async function transact<Result>(
-  {
-    send,
-    turns,
-  }: { readonly send: SendRepeatable; readonly turns: RetryTurns },
+  { send, turns }: { readonly send: SendRepeatable; readonly turns: RetryTurns },
   work: (transaction: Transaction) => Result | Promise<Result>,
   { timeoutMs = DEFAULT_TIMEOUT_MS }: TransactOptions,
 ): Promise<Result> {

@@ -210,6 +210,8 @@ export class RealCluster {
       `--data=${join(folder, formatFolderName(host))}`,
       `--storage=${storage}`,
       `--node=${(host.copyOf ?? host).node}`,
+      // As in the simulation, the first host serves alone, and others may join much later.
+      '--expect-nodes=1',
       `--flight=${flightPath}`,
       `--flight-megabytes=${FLIGHT_MEGABYTES}`,
       seedHosts.length === 0

@@ -1,5 +1,6 @@
 import type { Operation, OperationResult } from '../../base/model/operation.ts';
 import type { Connections } from '../client/connections.ts';
+import { LAN } from '../node/profiles.ts';
 
 export interface AttemptResult {
   /** Undefined if the node may have received the request but did not respond. */
@@ -37,8 +38,8 @@ export async function sendAttempt(connections: Connections, attempt: Attempt): P
   const { method, headers, value } = toHttpRequest(attempt);
   const query = new URLSearchParams({ timeout_ms: String(timeoutMs) });
   const isConditional = 'if-match' in headers || 'if-none-match' in headers || method === 'POST';
-  // Conditional writes always run at level `cas`.
-  if (operation.level !== undefined && !isConditional) query.set('level', operation.level);
+  // Conditional writes always run at level `cas`. A scenario's default level is not that of a real node.
+  if (!isConditional) query.set('level', operation.level ?? LAN.level);
   if ('ttl' in operation && operation.ttl !== undefined) query.set('ttl_ms', String(operation.ttl));
   const result = await connections.send({
     method,

@@ -16,7 +16,7 @@ export async function openLoneServer(
   log: Log = silent,
 ): Promise<Pick<RunningServer, 'address' | 'close' | 'node' | 'whenFailed' | 'faultInjection'>> {
   const longTimeouts = { operationTimeoutMs: 5_000, requestTimeoutMs: 60_000 };
-  const settings = { listen: '127.0.0.1:0', replicas: 1, ...longTimeouts, ...overrides };
+  const settings = { listen: '127.0.0.1:0', replicas: 1, expectNodes: 1, ...longTimeouts, ...overrides };
   const server = await openServer(readConfiguration([{ formatName: (name) => name, values: settings }]), log);
   let closed: Promise<void> | undefined;
   const close = () => {

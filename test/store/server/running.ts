@@ -92,7 +92,10 @@ export class Running {
     const { PATH = '' } = process.env;
     // However the tests end, the IPC channel closes, and the process exits with it.
     const stdio = ['ignore', 'pipe', 'pipe', 'ipc'] as const;
-    this.process = spawn(program, args, { env: { PATH, ...environment }, stdio: [...stdio] });
+    // Without --data, a node keeps its keys below its working folder.
+    const cwd = args.includes('serve') ? mkdtempSync(join(tmpdir(), 'orrery-serve-')) : undefined;
+    this.process = spawn(program, args, { cwd, env: { PATH, ...environment }, stdio: [...stdio] });
+    if (cwd !== undefined) this.process.once('exit', () => rmSync(cwd, { recursive: true, force: true }));
     this.process.stdout?.on('data', (part) => this.#collect(part));
     this.process.stderr?.on('data', (part) => this.#collect(part));
     this.ended = new Promise((resolve) => this.process.once('close', (code) => resolve(code)));

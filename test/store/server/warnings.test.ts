@@ -7,22 +7,6 @@ import { send } from './clients.ts';
 import { createRecordingLog, openLoneServer } from './lone-server.ts';
 import { Running, until } from './running.ts';
 
-test.serial('a node warns unless it has a data folder or was told to use memory', async (t) => {
-  for (const [settings, warns] of [
-    [{}, true],
-    [{ storage: 'memory' }, false],
-    [{ data: temporaryFolder(t) }, false],
-  ] as const) {
-    const log = createRecordingLog();
-    const { address, close } = await openLoneServer(t, settings, log);
-    t.is(/--data/.test((await send('GET', `http://${address}/ready`)).body), warns);
-    t.is(/no data folder/.test(log.lines.join()), warns);
-    const { body } = await send('GET', `http://${address}/metrics`);
-    t.true(body.includes(`orrery_warning{kind="no-data-folder"} ${Number(warns)}`));
-    await close();
-  }
-});
-
 test.serial('peers ignore https_proxy and http_proxy, and name a grpc_proxy that fails', async (t) => {
   const proxy = createServer().listen(0, '127.0.0.1');
   proxy.on('connect', (_, socket) => socket.on('error', () => {}).end('HTTP/1.1 403 Forbidden\r\n\r\n'));

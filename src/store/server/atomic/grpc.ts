@@ -7,7 +7,6 @@ import type {
   UntypedServiceImplementation,
 } from '@grpc/grpc-js';
 import { status as grpcStatus } from '@grpc/grpc-js';
-import { parseKeepingValues } from '../rest/stored-json.ts';
 import { getHttpStatus, startTiming } from '../grpc/call-metrics.ts';
 import {
   createGrpcError,
@@ -20,6 +19,7 @@ import {
 import { parseJson } from '../rest/body.ts';
 import { exceedsBytes, parseKey } from '../rest/parameters.ts';
 import { DetailedProblem, Problem } from '../rest/problem.ts';
+import { parseKeepingValues } from '../rest/stored-json.ts';
 import { createUnreadyProblem } from '../rest/watch-position.ts';
 import type { AtomicHandler } from './call.ts';
 import { type CellEvent, type CellWatchRequest, prepareCellWatch } from './cell-watch.ts';

@@ -1,4 +1,3 @@
-import { formatJson, StoredJson } from '../rest/stored-json.ts';
 import { LIMITS } from '../limits.ts';
 import { readBody } from '../rest/body.ts';
 import { startEventStream } from '../rest/event-stream.ts';
@@ -13,6 +12,7 @@ import {
 import { QueryParameters } from '../rest/parameters.ts';
 import { badRequest } from '../rest/problem.ts';
 import type { Route, RouteCall } from '../rest/route-table.ts';
+import { formatJson, StoredJson } from '../rest/stored-json.ts';
 import type { WatchRegistry } from '../runtime/watchers.ts';
 import type { AtomicService } from './atomic-service.ts';
 import type { AtomicHandler } from './call.ts';

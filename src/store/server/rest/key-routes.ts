@@ -1,6 +1,7 @@
 import { LIMITS } from '../limits.ts';
 import type { RequestQueue } from '../runtime/request-queue.ts';
 import type { WatchRegistry } from '../runtime/watchers.ts';
+import { DEFAULT_LEVEL } from '../settings.ts';
 import { readValueBody } from './body.ts';
 import { handleDeletePrefix } from './delete-prefix.ts';
 import type { KvRoutes } from './kv.ts';
@@ -13,12 +14,15 @@ import {
   queryParameter,
   textResponse,
 } from './openapi.ts';
-import { DEFAULT_LEVEL } from '../settings.ts';
 import { LEVELS } from './parameters.ts';
 import type { Route, RouteCall } from './route-table.ts';
 import { handleWatch } from './watch.ts';
 
-const LEVEL_PARAMETER = queryParameter('level', { enum: LEVELS }, `consistency level; ${DEFAULT_LEVEL} by default`);
+const LEVEL_PARAMETER = queryParameter(
+  'level',
+  { enum: LEVELS },
+  `consistency level; ${DEFAULT_LEVEL} by default`,
+);
 const TIMEOUT_PARAMETER = queryParameter(
   'timeout_ms',
   { type: 'integer', minimum: 1, maximum: LIMITS.timeoutMs },

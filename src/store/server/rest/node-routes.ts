@@ -108,7 +108,10 @@ export const NODE_ROUTES: Readonly<Record<string, Route<NodeContext>>> = {
       ),
     ],
     handle: ({ node }, { query, response }) =>
-      sendPieces(response, dumpRecords(node, query === '' ? undefined : new QueryParameters(query, ['key', 'limit']))),
+      sendPieces(
+        response,
+        dumpRecords(node, query === '' ? undefined : new QueryParameters(query, ['key', 'limit'])),
+      ),
   },
   'GET /metrics': {
     summary: 'Metrics for Prometheus',
