@@ -25,14 +25,8 @@ const waitForWaiters = (client: Client, count: number) =>
     async () => (await readMetrics(client)).includes(`orrery_lock_waiters ${count}\n`) || undefined,
   );
 
-test.serial('an argument that would be lost gives one warning, or an error with strict', async (t) => {
-  const server = await openLoneServer(t);
-  const [loose, strict] = [connect(t, server), connect(t, server, { strict: true })];
-  const warnings: string[] = [];
-  const collect = (warning: Error & { code?: string }) =>
-    warning.code === 'ORRERY_ARGUMENT' && warnings.push(warning.message);
-  process.on('warning', collect);
-  t.teardown(() => void process.off('warning', collect));
+test.serial('an argument that would be lost throws, and nothing is stored', async (t) => {
+  const client = connect(t, await openLoneServer(t));
   const calls: readonly [RegExp, (client: Client) => Promise<unknown>][] = [
     [/value of put has the type Set in 'tags'/, (client) => client.put('k', { tags: new Set() })],
     [
@@ -43,14 +37,13 @@ test.serial('an argument that would be lost gives one warning, or an error with 
     [/key of get has the type Object/, (client) => client.get({} as never)],
     [/put has no option ttl; allowed: .*ttlMs/, (client) => client.put('k', 1, { ttl: 100 } as never)],
     [/lock has no option wait;/, (client) => client.lock('l', () => {}, { wait: 0 } as never)],
+    [/etag of put is undefined: use create/, (client) => client.put('k', 1, { etag: undefined })],
+    [/etag of delete is undefined/, (client) => client.delete('k', { etag: undefined })],
+    [/request of txn has the type Map/, (client) => client.txn({ put: [{ key: 'k', value: new Map() }] })],
   ];
-  for (const [message, call] of calls) {
-    const error = await t.throwsAsync(call(strict), { instanceOf: TypeError, message });
-    await call(loose);
-    await call(loose);
-    t.deepEqual(warnings.splice(0), [error.message]);
-  }
-  t.like(await strict.put('k', { at: new Date(), unset: undefined }), { status: 200 });
+  for (const [message, call] of calls) await t.throwsAsync(call(client), { instanceOf: TypeError, message });
+  t.like(await client.get('k'), { status: 404 });
+  t.like(await client.put('k', { at: new Date(), unset: undefined }), { status: 200 });
 });
 
 test.serial('a value is stored as it was at the call', async (t) => {

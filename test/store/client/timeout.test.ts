@@ -11,7 +11,7 @@ import { UnansweredError, UnreachableError } from '../../../src/store/client/err
 import { temporaryFolder } from '../../cli/application.ts';
 import { measureWaiting } from '../../waiting-time.ts';
 import { writeCertificate } from '../server/certificate.ts';
-import { listen, send } from '../server/clients.ts';
+import { listen, send, toRefusal } from '../server/clients.ts';
 import { openLoneServer } from '../server/lone-server.ts';
 
 /** An unresponsive node: it accepts connections, but never replies. */
@@ -57,7 +57,9 @@ function openClient(t: ExecutionContext, nodes: readonly string[], timeoutMs: nu
 test('a write that may have happened at one node has an unknown result, whatever other nodes reply', async (t) => {
   const create = async (...answers: readonly Reply[]) => {
     const nodes = answers.length === 0 ? [] : [await openNode(t, ...answers)];
-    return openClient(t, [...nodes, UNREACHABLE], 2_000).create('key', 1);
+    return openClient(t, [...nodes, UNREACHABLE], 2_000)
+      .create('key', 1)
+      .catch(toRefusal);
   };
   await Promise.all([
     create(refuse('unknown'), refuse('failed')).then(({ body }) => t.deepEqual(body, { outcome: 'unknown' })),
@@ -72,9 +74,11 @@ test('a refusal of a repeated write does not hide that it may have happened', as
     (response) =>
       void response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body));
   const remove = async (...answers: readonly Reply[]) =>
-    openClient(t, [await openNode(t, ...answers)], 60_000).delete('key', { level: 'cas' });
+    openClient(t, [await openNode(t, ...answers)], 60_000)
+      .delete('key', { level: 'cas' })
+      .catch(toRefusal);
   for (const status of [401, 404, 413, 501, 507]) {
-    t.like(await remove(refuse('unknown'), reply(status)), { status: 503, body: { outcome: 'unknown' } });
+    t.like(await remove(refuse('unknown'), reply(status)), { status: 503, outcome: 'unknown' });
     await t.throwsAsync(remove(hangUp, reply(status)), { instanceOf: UnansweredError });
     t.like(await remove(refuse('failed'), reply(status)), { status });
   }
@@ -85,7 +89,10 @@ test('a refusal of a repeated write does not hide that it may have happened', as
 test('a read waits for nodes that take long to report a missing quorum', async (t) => {
   const late: Reply = (response) => void setTimeout(() => refuse('failed')(response), 1_300);
   const nodes = await Promise.all([late, late, late].map((answer) => openNode(t, answer)));
-  t.like(await openClient(t, nodes, 4_000).get('key'), { status: 503, body: { outcome: 'failed' } });
+  t.like(await t.throwsAsync(openClient(t, nodes, 4_000).get('key')), {
+    status: 503,
+    body: { outcome: 'failed' },
+  });
 });
 
 test('a request that never got a connection was not sent', async (t) => {
@@ -223,7 +230,7 @@ test.serial('a write is not retried once the store has forgotten whether it happ
     response.writeHead(status, { 'content-type': 'application/json' }).end(body);
   };
   const client = openClient(t, [await openNode(t, hangUp, forward)], 60_000);
-  t.like(await client.put('key', 1, { level: 'cas' }), {
+  t.like(await t.throwsAsync(client.put('key', 1, { level: 'cas' })), {
     status: 503,
     body: { outcome: 'unknown', forgotten: true },
   });

@@ -15,9 +15,10 @@ test.serial('a snapshot retries reads that time out', async (t) => {
   const server = createServer(({ url = '' }, response) => {
     if (url === '/kv/k') reads += 1;
     if (reads === 1) return;
-    response.statusCode = url.startsWith('/kv') ? 200 : 404;
+    response.statusCode = url === '/ring/arcs' ? 404 : 200;
     response.setHeader('content-type', 'application/json');
-    response.end(JSON.stringify(url === '/kv/k' ? { found: true, value: 'late' } : { keys: ['k'] }));
+    const page = url === '/txn/backup' ? { empty: true } : { results: { k: { outcome: 'failed' } } };
+    response.end(JSON.stringify(url === '/kv/k' ? { found: true, value: 'late' } : page));
   }).listen(0, '127.0.0.1');
   t.teardown(() => server.close());
   await once(server, 'listening');

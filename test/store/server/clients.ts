@@ -3,6 +3,13 @@ import { Agent, createServer, type RequestListener, request } from 'node:http';
 import { Agent as SecureAgent } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import type { ExecutionContext } from 'ava';
+import { RefusedError } from '../../../src/store/client/errors.ts';
+
+/** For `.catch`, in a test that looks at the status and body of a response whether or not the client throws it. */
+export function toRefusal(error: unknown): RefusedError {
+  if (error instanceof RefusedError) return error;
+  throw error;
+}
 
 export interface HttpReply {
   /** 0 if the connection broke. */

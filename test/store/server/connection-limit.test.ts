@@ -26,8 +26,8 @@ test('a new connection displaces an idle client, and neither a peer nor an activ
 /** Nothing, a request, a watch, invalid HTTP, and the start of HTTP/2. */
 const FIRST_BYTES = [
   '',
-  'GET /health HTTP/1.1\r\nhost: x\r\n\r\n',
-  'GET /watch?key=k HTTP/1.1\r\nhost: x\r\n\r\n',
+  'GET /health HTTP/1.1\r\nhost: localhost\r\n\r\n',
+  'GET /watch?key=k HTTP/1.1\r\nhost: localhost\r\n\r\n',
   'hello\r\n',
   'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n',
 ];

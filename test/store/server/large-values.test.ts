@@ -114,8 +114,9 @@ for (const features of ['TLS', 'TLS and tracing'])
       );
       link.isHolding = true;
       const value = 'x'.repeat(1_000_000);
+      // At this level a write sends its value at once.
       for (const [index, { client }] of [first, second].entries())
-        void client.ask('PUT', `/kv/k${index}?timeout_ms=1000`, { value }).catch(() => {});
+        void client.ask('PUT', `/kv/k${index}?level=quorum&timeout_ms=1000`, { value }).catch(() => {});
       await t.notThrowsAsync(
         until('both values on their way', async () => link.heldBytes > 2 * value.length || undefined),
       );

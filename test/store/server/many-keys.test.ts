@@ -75,8 +75,8 @@ for (const [name, settings] of listCacheSettings()) {
         String(((await grpc.call('DeletePrefix', { prefix: 'c/' })) as { deleted: unknown }).deleted),
         '1',
       );
-      t.is((await client.ask('DELETE', '/kv')).status, 400);
-      t.like(await client.deletePrefix(''), { status: 400, deleted: 0 });
+      t.like(await t.throwsAsync(client.ask('DELETE', '/kv')), { status: 400 });
+      t.like(await t.throwsAsync(client.deletePrefix('')), { status: 400, outcome: 'failed' });
       t.like(await grpc.call('DeletePrefix', {}), { status: 'INVALID_ARGUMENT' });
       t.like(await grpc.call('Delete', {}), { status: 'INVALID_ARGUMENT', why: 'the key is empty' });
       t.deepEqual(await list({}), ['a']);
@@ -112,5 +112,5 @@ test.serial('a write can keep the expiry of the value that it replaces', async (
   t.like(await client.get('k'), { expires, body: { value: 4 } });
   await client.put('new', 1, { keepTtl: true });
   t.like(await client.get('new'), { status: 200, expires: undefined });
-  t.is((await client.put('k', 5, { keepTtl: true, ttlMs: 1 })).status, 400);
+  t.like(await t.throwsAsync(client.put('k', 5, { keepTtl: true, ttlMs: 1 })), { status: 400 });
 });

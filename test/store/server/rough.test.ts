@@ -27,8 +27,11 @@ test.serial('a connection that sends nothing, or stalls within a request, is clo
   const { address } = await openLoneServer(t, { requestTimeoutMs: 2_000 });
   const answers = await Promise.all([
     sendText(address, 'GET /kv/k HTTP/1.1\r\nho'),
-    sendText(address, 'PUT /kv/k HTTP/1.1\r\nhost: x\r\ncontent-length: 100\r\n\r\n{"value":'),
-    sendText(address, 'POST /kv/k HTTP/1.1\r\nhost: x\r\ntransfer-encoding: chunked\r\n\r\n5\r\n{"va'),
+    sendText(address, 'PUT /kv/k HTTP/1.1\r\nhost: localhost\r\ncontent-length: 100\r\n\r\n{"value":'),
+    sendText(
+      address,
+      'POST /kv/k HTTP/1.1\r\nhost: localhost\r\ntransfer-encoding: chunked\r\n\r\n5\r\n{"va',
+    ),
     sendText(address, ''),
     sendText(address, 'PRI * HT'),
   ]);
@@ -45,9 +48,9 @@ test.serial('invalid HTTP and oversized requests get a problem as reply', async 
   for (const [text, status] of [
     ['hello\r\n\r\n', 400],
     ['GET /kv/k HTTP/1.1\r\n\r\n', 400],
-    ['GET /kv/k HTTP/1.1\r\nhost: x\r\ncontent-length: 1\r\ntransfer-encoding: chunked\r\n\r\n', 400],
-    [`GET /kv/k HTTP/1.1\r\nhost: x\r\nbomb: ${'x'.repeat(20_000)}\r\n\r\n`, 431],
-    [`GET /${'k'.repeat(20_000)} HTTP/1.1\r\nhost: x\r\n\r\n`, 431],
+    ['GET /kv/k HTTP/1.1\r\nhost: localhost\r\ncontent-length: 1\r\ntransfer-encoding: chunked\r\n\r\n', 400],
+    [`GET /kv/k HTTP/1.1\r\nhost: localhost\r\nbomb: ${'x'.repeat(20_000)}\r\n\r\n`, 431],
+    [`GET /${'k'.repeat(20_000)} HTTP/1.1\r\nhost: localhost\r\n\r\n`, 431],
     ['\0'.repeat(1_000), 400],
   ] as const) {
     const answer = await sendText(address, text.replace('\r\nhost', '\r\nconnection: close\r\nhost'));
@@ -80,7 +83,7 @@ withManyFiles('ten thousand connections are served in bounded memory', async (t)
         if (String(part).startsWith('HTTP/1.1 404 ')) answered += 1;
         resolve();
       });
-      socket.write('GET /kv/k HTTP/1.1\r\nhost: x\r\n\r\n');
+      socket.write('GET /kv/k HTTP/1.1\r\nhost: localhost\r\n\r\n');
     });
   while (sockets.length < count) await Promise.all(Array.from({ length: 500 }, open));
   t.is(answered, count / 10);

@@ -2,6 +2,7 @@ import test from 'ava';
 import * as v from 'valibot';
 import { SCAN_TYPE } from '../../../src/store/server/scan-addresses.ts';
 import { temporaryFolder } from '../../cli/application.ts';
+import { listen } from './clients.ts';
 import { openLoneServer } from './lone-server.ts';
 import { freePorts, until } from './running.ts';
 
@@ -35,6 +36,16 @@ test('--scan refuses too many addresses, and what names none', (t) => {
     '127.0.0.1/33:7',
   ];
   for (const text of [...tooMany, ...invalid]) t.is(expand(text), undefined, text);
+});
+
+test.serial('a scan sends no token to a server that is not a node', async (t) => {
+  const received: (string | undefined)[] = [];
+  const stranger = await listen(t, ({ headers }, response) =>
+    response.end(void received.push(headers.authorization)),
+  );
+  await openLoneServer(t, { scan: stranger, token: 'secret' });
+  await until('a probe', async () => received.length > 0 || undefined);
+  t.is(received[0], undefined);
 });
 
 test.serial('a node finds its cluster in a range of hosts', async (t) => {

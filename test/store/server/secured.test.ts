@@ -6,7 +6,7 @@ import { Client } from '../../../src/store/client/client.ts';
 import { temporaryFolder } from '../../cli/application.ts';
 import { follow } from '../../cli/follow.ts';
 import { writeCertificate } from './certificate.ts';
-import { send } from './clients.ts';
+import { send, toRefusal } from './clients.ts';
 import { freePorts, Running, until } from './running.ts';
 import { StoreClient } from './store-client.ts';
 
@@ -36,9 +36,9 @@ test('nodes with TLS authenticate each other by certificate, find each other by 
   });
   t.like(await writer.put('k', { a: 1 }, { level: 'cas' }), { status: 200 });
   t.like(await reader.get('k'), { status: 200, body: { value: { a: 1 } } });
-  t.is((await reader.put('k', 2)).status, 403);
-  t.is((await reader.ask('POST', '/cluster/leave')).status, 403);
-  t.is((await stranger.get('k')).status, 401);
+  t.like(await t.throwsAsync(reader.put('k', 2)), { status: 403 });
+  t.like(await t.throwsAsync(reader.ask('POST', '/cluster/leave')), { status: 403 });
+  t.like(await t.throwsAsync(stranger.get('k')), { status: 401 });
   t.is((await send('GET', `http://${address(0)}/health`)).status, 0);
   const reply = await follow(['get', 'k', '--at', address(1), '--tls-ca', cert], folder, {
     ORRERY_TOKEN: 'reads',
@@ -81,7 +81,7 @@ test('a restarted node with a wrong token, or without TLS, is not ready, and say
   await serve(0, 'right', ...files);
   const ready = async () => {
     const client = new Client({ nodes: [`127.0.0.1:${port + 1}`], ca: readFileSync(cert, 'utf8') });
-    const { status, body } = await client.ask('GET', '/ready');
+    const { status, body } = await client.ask('GET', '/ready').catch(toRefusal);
     await client.close();
     return { status, detail: String((body as { detail?: string }).detail) };
   };

@@ -132,25 +132,21 @@ test('a write whose client gave up while the node was paused does not happen; ot
   const node = new Running(['serve', '--listen', address, '--replicas', '1', '--storage', 'memory']);
   t.teardown(() => node.stop('SIGKILL'));
   await node.says('listening');
-  const put = (value: string, headers: Readonly<Record<string, string>>, signal?: AbortSignal) =>
+  const put = (value: string, signal?: AbortSignal) =>
     fetch(`http://${address}/kv/k?timeout_ms=60000`, {
       method: 'PUT',
       body: `{"value":"${value}"}`,
-      headers,
       ...(signal === undefined ? {} : { signal }),
     });
-  // Once for the fast path, and once for node:http.
-  for (const headers of [{ 'content-type': 'text/plain' }, { 'cache-control': 'no-store' }]) {
-    t.is((await put('newer', headers)).status, 200);
-    node.process.kill('SIGSTOP');
-    await t.throwsAsync(put('older', headers, AbortSignal.timeout(700)), { any: true });
-    // The client notices before its connection is closed.
-    await sleep(100);
-    const patient = fetch(`http://${address}/kv/other`, { method: 'PUT', body: '{"value":1}' });
-    node.process.kill('SIGCONT');
-    t.is((await patient).status, 200);
-    t.regex((await send('GET', `http://${address}/kv/k`)).body, /newer/);
-  }
+  t.is((await put('newer')).status, 200);
+  node.process.kill('SIGSTOP');
+  await t.throwsAsync(put('older', AbortSignal.timeout(700)), { any: true });
+  // The client notices before its connection is closed.
+  await sleep(100);
+  const patient = fetch(`http://${address}/kv/other`, { method: 'PUT', body: '{"value":1}' });
+  node.process.kill('SIGCONT');
+  t.is((await patient).status, 200);
+  t.regex((await send('GET', `http://${address}/kv/k`)).body, /newer/);
 });
 
 test('a node whose seeds do not reply waits, says so, and serves nothing before it has joined', async (t) => {

@@ -4,13 +4,17 @@ import { brotliDecompress, gunzip, inflate } from 'node:zlib';
 import { isDeeperThan } from '../../../base/lib/json.ts';
 import { getErrorCode, getErrorMessage } from '../error-details.ts';
 import { LIMITS } from '../limits.ts';
+import { getHeapBytes } from '../runtime/heap-size.ts';
 import { badRequest, Problem } from './problem.ts';
+import { skipToken } from './stored-json.ts';
 
 /** Allowance for the JSON around the value in a write's body. */
 const ENVELOPE_BYTES = 1_024;
 /** The levels around a value in the body of a transaction. */
 const ENVELOPE_DEPTH = 3;
 const MAX_ADMIN_BODY_BYTES = 4_096;
+/** A parsed array, object or member takes up to about 32 bytes, and one body may take a quarter of the heap. */
+const MAX_PARTS = Math.floor(getHeapBytes() / 4 / 32);
 
 /** The size limit of a body, and the detail of the 413 response beyond it. */
 interface BodyLimit {
@@ -96,11 +100,24 @@ function readBytes(request: IncomingMessage, limit: BodyLimit): Promise<Buffer> 
 export function parseJson(text: string): unknown {
   // Parsing and serializing a megabyte of brackets could exhaust a small heap.
   checkDepth(text, ENVELOPE_DEPTH);
+  checkWidth(text);
   try {
     return JSON.parse(text);
   } catch (error) {
     throw badRequest(`the body is not valid JSON: ${getErrorMessage(error)}`);
   }
+}
+
+/** Throws a 413 `Problem` if the heap may be too small for the parsed text, as with a high `--max-value-bytes`. */
+function checkWidth(json: string): void {
+  if (json.length <= MAX_PARTS) return;
+  for (let index = 0, count = 0; index < json.length; index = skipToken(json, index))
+    if ('[{,'.includes(json.charAt(index)) && ++count > MAX_PARTS)
+      throw new Problem(
+        413,
+        'Too large',
+        `the value has more than ${MAX_PARTS} arrays, objects and members, too many for the heap of this node: write it as a text`,
+      );
 }
 
 /** Throws a 400 `Problem` if a value has too many levels. */

@@ -151,7 +151,7 @@ test.serial('plain keys, listings, watches and dumps know nothing of transaction
   t.deepEqual((await request('GET', '/kv')).body, { keys } as never);
   t.deepEqual(Object.keys((await request('GET', '/debug/dump')).body['data'] as object), keys);
   t.like((await request('GET', '/txn/kv/a')).body, { value: 'transaction' });
-  t.is((await client.put(`${RESERVED_PREFIX}txn/a`, 1)).status, 414);
+  t.like(await t.throwsAsync(client.put(`${RESERVED_PREFIX}txn/a`, 1)), { status: 414 });
   t.is((await request('GET', `/kv?prefix=${encodeURIComponent(RESERVED_PREFIX)}`)).status, 400);
   const watched: string[] = [];
   for await (const { key } of client.watch({ prefix: '' })) if (watched.push(key) === keys.length) break;

@@ -2,6 +2,7 @@ import test from 'ava';
 import type { EventFeed } from '../../../../src/store/server/controller/event-feed.ts';
 import { createControllerHandler } from '../../../../src/store/server/controller/routes.ts';
 import type { ControllerOptions, WorkerPool } from '../../../../src/store/server/controller/worker-pool.ts';
+import { AccessControl } from '../../../../src/store/server/rest/access-control.ts';
 import { Tokens } from '../../../../src/store/server/tokens.ts';
 import { listen, send } from '../clients.ts';
 
@@ -14,8 +15,12 @@ test('the controller reports the internal error behind a 500', async (t) => {
   });
   const reported: unknown[] = [];
   const reportError = (error: unknown): void => void reported.push(error);
-  const options = { reportError, tokens: new Tokens({}) } as ControllerOptions;
-  const address = await listen(t, createControllerHandler(brokenPool, options, {} as EventFeed));
+  const options = { reportError } as ControllerOptions;
+  const accessControl = new AccessControl(new Tokens({}));
+  const address = await listen(
+    t,
+    createControllerHandler(brokenPool, options, {} as EventFeed, accessControl),
+  );
   t.is((await send('GET', `http://${address}/status`)).status, 500);
   t.deepEqual(reported, [bug]);
 });

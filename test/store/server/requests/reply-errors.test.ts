@@ -27,22 +27,19 @@ test.serial('an error in a reply fails only its request, is logged, and makes a 
   const brokenDecision = new Proxy({} as DecisionNote, { get: throwBug });
   queue.submit = (operation, timeoutMs, reply) =>
     submit(operation, timeoutMs, (result) => reply(result, brokenDecision));
-  // The fast path leaves a request with an unknown header to the router.
-  for (const headers of [{}, { 'x-unusual': '1' }]) {
-    t.like(JSON.parse((await send('PUT', url, '{"value":2}', headers)).body), {
-      status: 500,
-      outcome: 'unknown',
-    });
-    t.like(JSON.parse((await send('GET', url, undefined, headers)).body), {
-      status: 500,
-      outcome: undefined,
-    });
-  }
+  t.like(JSON.parse((await send('PUT', url, '{"value":2}')).body), {
+    status: 500,
+    outcome: 'unknown',
+  });
+  t.like(JSON.parse((await send('GET', url)).body), {
+    status: 500,
+    outcome: undefined,
+  });
   const client = new StoreClient(address);
   t.teardown(() => client.close());
   t.like(await client.call('Put', { key: 'k', value: '3' }), { status: 'UNKNOWN' });
   t.like(await client.call('Get', { key: 'k' }), { status: 'INTERNAL' });
-  t.is(countErrors(), 6);
+  t.is(countErrors(), 4);
   queue.submit = submit;
   t.like(JSON.parse((await send('GET', url)).body), { value: 3 });
 });

@@ -12,16 +12,13 @@ export interface Response {
 }
 
 const HANG_MS = 30_000;
-/** A connection leaves the node's fast path for good at its first unusual request. */
-const AGENTS = { fast: new Agent({ keepAlive: true }), other: new Agent({ keepAlive: true }) };
+const agent = new Agent({ keepAlive: true });
 
 /** Sends the path as it is written, which `fetch` does not. */
 export function sendHttp(
   origin: string,
   { method, path, headers: given, body, token }: HttpContent,
 ): Promise<Response> {
-  const agent =
-    given === undefined && /^(GET|PUT) \/kv\/a(\?|$)/.test(`${method} ${path}`) ? AGENTS.fast : AGENTS.other;
   const headers = { ...given, ...(token !== undefined && { authorization: `Bearer ${token}` }) };
   return new Promise((resolve) => {
     const onError = (error: Error): void => resolve({ status: 0, body: error.message });

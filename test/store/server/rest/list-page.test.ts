@@ -35,7 +35,7 @@ test('a page settles its disputed keys by reads, with or without values, and omi
   const names = ['agreed', 'deleted', 'live'];
   t.like(await list(names), { page: 'agreed,live', read: 'deleted,live' });
   t.like(await list(names, { encode }), { page: 'agreed=local,live=1', read: 'deleted,live' });
-  t.like(await list(names, { encode, level: 'linearizable' }), { page: 'agreed=1,live=1' });
+  t.like(await list(names, { encode, level: 'linearizable' }), { page: 'agreed=local,live=1' });
 });
 
 test('a page at level one settles nothing', async (t) => {

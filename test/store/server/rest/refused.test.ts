@@ -13,6 +13,7 @@ test.serial('a value that could not be stored exactly is refused, over HTTP and 
   t.teardown(() => store.close());
   for (const [value, why] of [
     ['9007199254740993', /9007199254740993 does not fit .* write it as a text/],
+    ['76561197960287936', /76561197960287936 does not fit/],
     ['[1e400]', /1e400 does not fit/],
     [DEEP, /nested too deeply/],
   ] as const) {
@@ -23,9 +24,7 @@ test.serial('a value that could not be stored exactly is refused, over HTTP and 
     t.is(refused.status, 'INVALID_ARGUMENT');
     t.regex(refused.why, why);
   }
-  // Once through the fast path, and once through node:http.
-  for (const more of [{}, { 'cache-control': 'no-cache' }])
-    t.is(await putBytes(url, Buffer.from('{"value":"é"}', 'latin1'), more), 400);
+  t.is(await putBytes(url, Buffer.from('{"value":"é"}', 'latin1')), 400);
   t.is((await send('GET', url)).status, 404);
   t.is((await send('PUT', url, '{"value":"\ufffd é"}')).status, 200);
   t.regex((await send('GET', url)).body, /"\ufffd é"/);
@@ -70,10 +69,10 @@ test.serial('a condition that a method does not support is refused, and nothing 
   t.is((await send('GET', at('new'))).status, 404);
 });
 
-function putBytes(url: string, body: Buffer, headers: Readonly<Record<string, string>>): Promise<number> {
+function putBytes(url: string, body: Buffer): Promise<number> {
   return new Promise((resolve, reject) => {
     const length = { 'content-length': String(body.length) };
-    const sent = request(url, { method: 'PUT', headers: { ...length, ...headers } }, (response) => {
+    const sent = request(url, { method: 'PUT', headers: length }, (response) => {
       response.resume();
       resolve(response.statusCode ?? 0);
     });

@@ -1,0 +1,53 @@
+import test from 'ava';
+import { AccessControl, type HostSettings } from '../../../src/store/server/rest/access-control.ts';
+import { Tokens } from '../../../src/store/server/tokens.ts';
+import { send } from './clients.ts';
+import { TestCluster } from './running.ts';
+
+const PAGE = { origin: 'http://other.test' };
+const IMAGE = { 'sec-fetch-site': 'cross-site', 'sec-fetch-mode': 'no-cors' };
+const LINK = { 'sec-fetch-site': 'cross-site', 'sec-fetch-mode': 'navigate' };
+
+test.serial('without a token, no page of another site can use a node or the controller', async (t) => {
+  const cluster = await TestCluster.start(1, ['--compat']);
+  t.teardown(() => cluster.stop());
+  for (const [origin, setKey] of [
+    [`http://${cluster.node(1)}`, '/setKey'],
+    [cluster.controller, '/setkey'],
+  ] as const) {
+    const get = async (path: string, headers: Record<string, string>) =>
+      (await send('GET', origin + path, undefined, headers)).status;
+    const write = (headers: Record<string, string>) =>
+      send('POST', `${origin}/txn`, '{"delete":["k"]}', headers);
+    for (const headers of [PAGE, { origin: 'null' }, { origin: 'http://127.0.0.1:1' }])
+      t.regex((await write(headers)).body, /"status":403.*--token/);
+    t.is((await write({ origin })).status, 200);
+    for (const host of ['other.test:80', '127.0.0.1.other.test', 'localhost.other.test']) {
+      t.regex((await send('GET', `${origin}/kv`, undefined, { host })).body, /"status":403.*--insecure/);
+      for (const path of ['/health', '/ready']) t.is(await get(path, { host, ...PAGE }), 200);
+    }
+    for (const host of ['LocalHost:80', '[::1]:80', '10.0.0.1']) t.is(await get('/kv', { host }), 200);
+    t.deepEqual([await get('/kv', IMAGE), await get('/kv', LINK)], [403, 200]);
+    for (const headers of [IMAGE, LINK]) t.is(await get(`${setKey}?key=k&value=v`, headers), 403);
+  }
+  const connect = async (headers: Record<string, string>) =>
+    (await send('GET', `${cluster.controller}/socket.io/?EIO=4&transport=polling`, undefined, headers))
+      .status;
+  t.deepEqual(
+    [await connect(PAGE), await connect({ host: 'other.test' }), await connect({})],
+    [403, 403, 200],
+  );
+});
+
+test('a name is allowed by --listen, --advertise, --insecure or a token, and a foreign page only by a token', (t) => {
+  const host = 'db.test:5001';
+  const allows = (settings: HostSettings & { token?: string }, headers = {}) =>
+    new AccessControl(new Tokens(settings), settings).findSiteProblem('GET', { host, ...headers }) ===
+    undefined;
+  t.false(allows({ listen: 'other.test:5001' }));
+  for (const settings of [{ listen: 'DB.test:1' }, { advertise: host }, { insecure: true }]) {
+    t.true(allows(settings));
+    t.false(allows(settings, PAGE));
+  }
+  t.true(allows({ token: 'word' }, PAGE));
+});
