@@ -19,7 +19,9 @@ test.serial(
     const address = await listen(t, ({ url }, response) =>
       url === '/ring/arcs'
         ? response.writeHead(404).end()
-        : response.writeHead(reply.status).end(JSON.stringify(reply.body)),
+        : response
+            .writeHead(reply.status, { 'content-type': 'application/json' })
+            .end(JSON.stringify(reply.body)),
     );
     const client = new Client({ nodes: [address], timeoutMs: 60_000, strict: true });
     t.teardown(() => client.close());
