@@ -1,3 +1,5 @@
+import { once } from 'node:events';
+import { connect } from 'node:net';
 import test, { type ExecutionContext } from 'ava';
 import { send } from './clients.ts';
 import { freePorts, Running } from './running.ts';
@@ -67,5 +69,25 @@ test.serial(
       /413.*write it as a text/,
     );
     await call('PUT', '/kv/k', JSON.stringify({ value }));
+  },
+);
+
+test.serial(
+  'pipelined requests for a large value do not exhaust the heap, and all get their response',
+  async (t) => {
+    const { address, call } = await start(t);
+    for (const path of ['/kv/k', '/txn/kv/k']) {
+      await call('PUT', path, `{"value":"${'x'.repeat(1e6)}"}`);
+      const socket = connect(Number(address.split(':')[1]), '127.0.0.1').on('error', () => {});
+      socket.write(`GET ${path} HTTP/1.1\r\nhost: localhost\r\n\r\n`.repeat(200));
+      await once(socket, 'readable');
+      await call('GET', `${path}?timeout_ms=25000`);
+      let count = 0;
+      for await (const part of socket) {
+        count += String(part).split('{').length - 1;
+        if (count === 200) break;
+      }
+      t.is(count, 200);
+    }
   },
 );
