@@ -1,4 +1,5 @@
 import type { Client } from '../../../../src/store/client/client.ts';
+import { toRefusal } from '../../../store/server/clients.ts';
 
 /** What clients saw in an interval of time. */
 export interface Interval {
@@ -45,7 +46,7 @@ export class Workload {
   /** Reads a key, and records a value that is older than the last acknowledged one. @returns whether there was a reply */
   async check(key: string): Promise<boolean> {
     const lastAcknowledged = this.acknowledged.get(key);
-    const { status, body } = await this.#client.get<number>(key);
+    const { status, body } = await this.#client.get<number>(key).catch(toRefusal);
     if (status !== 200 && status !== 404) return this.#fail('read', status, body);
     const value = status === 200 ? (body as { readonly value: number }).value : undefined;
     if (lastAcknowledged !== undefined && (value === undefined || value < lastAcknowledged))
@@ -69,7 +70,7 @@ export class Workload {
   }
 
   async #write(key: string, value: number): Promise<boolean> {
-    const { status, body } = await this.#client.put(key, value);
+    const { status, body } = await this.#client.put(key, value).catch(toRefusal);
     if (status !== 200) return this.#fail('write', status, body);
     this.acknowledged.set(key, value);
     return true;
