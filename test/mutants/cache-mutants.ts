@@ -79,4 +79,12 @@ export const CACHE_MUTANTS: readonly Mutant[] = [
     replace: '',
     breaks: 'replicas hand a range over while their leases are still valid',
   },
+  {
+    name: 'eviction-without-floor',
+    file: 'src/store/node/cache/eviction-floor.ts',
+    find: 'return this.#floor?.counter === 0 ? undefined : this.#floor;',
+    replace: 'return undefined;',
+    breaks:
+      'a replica forgets that it has seen an evicted write, so the old value of another replica returns',
+  },
 ];

@@ -14,6 +14,7 @@ const quick: readonly (readonly [mutant: string, report: RegExp, hunt?: string])
   ['hidden-by-one-tombstone', /^register: not linearizable/],
   ['batch-ignores-earlier-writes', /^register: not linearizable/, 'crowded key'],
   ['sent-batch-forgotten', /^register: not linearizable/, 'crowded key'],
+  ['eviction-without-floor', /^staleness: a stale read$/, 'evicting replicas'],
   ['surplus-kept', /^exact-replicas: a surplus copy$/],
   ['partial-write-failed', /^one-outcome: answered as failed/],
   ['acknowledged-before-durable', /^acknowledged-writes: lost$|^register: not linearizable/],

@@ -170,6 +170,7 @@ export const SUBJECTS: readonly Subject[] = [
       LEASES_UNDER_FAULTS,
       readHunt('copies called back'),
       LEASES_OVER_RESTARTS,
+      readHunt('evicting replicas'),
     ],
   },
 ];

@@ -1,5 +1,5 @@
 title: Replicas with a capacity purge tombstones, and nothing deleted comes back
-why: A tombstone goes only when all replicas have confirmed it, and the purge floor refuses late hints
+why: A tombstone goes only when all replicas have confirmed it, and the eviction floor refuses late hints
 source: Groce et al., Swarm testing, ISSTA 2012
 seed: 1
 swarm:

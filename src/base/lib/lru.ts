@@ -45,6 +45,11 @@ export class Lru<K, V> {
     return this.#bytes;
   }
 
+  /** The least recently used key. */
+  get oldest(): K | undefined {
+    return this.#entries[this.#oldestSlot]?.key;
+  }
+
   /** Returns a value without marking it as used. */
   peek(key: K): V | undefined {
     const slot = this.#slotByKey.get(key);

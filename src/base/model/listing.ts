@@ -24,6 +24,8 @@ export interface RangeListing extends Listing {
   readonly range?: KeyRange;
   /** Also lists deleted keys: all, or those whose tombstone no quorum has shown. */
   readonly tombstones?: 'all' | 'undecided' | undefined;
+  /** Lists each key that any node may hold, and so waits for all. With a capacity, one replica may be the last to know a key. */
+  readonly asksAll?: true;
 }
 
 /** Returns the order of the keys in a listing. */

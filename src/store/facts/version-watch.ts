@@ -18,7 +18,7 @@ export class VersionWatch {
     if (earlier === undefined || compareWrites(write, earlier) > 0) this.#acknowledged.set(key, write);
   }
 
-  /** A store with a capacity promises nothing. It may even evict a write before it acknowledges it. */
+  /** An evicted key is not lost, even if its write is acknowledged afterwards. `checkStaleness` judges its reads. */
   addEviction(key: Key): void {
     this.#evictedKeys.add(key);
     this.#acknowledged.delete(key);

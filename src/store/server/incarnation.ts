@@ -25,6 +25,7 @@ export const MAX_RANDOM = 2 ** 47;
 
 export interface IncarnationOptions {
   readonly configuration: Configuration;
+  readonly maxMemoryBytes: number;
   readonly folder: DataFolder;
   readonly log: Log;
   /** Undefined outside of torture tests. */
@@ -93,7 +94,7 @@ export class Incarnation {
 
 /** Returns what determines the node's run besides its log and inputs. A flight record begins with it. */
 function createHeader(
-  { configuration, folder, faultInjection }: IncarnationOptions,
+  { configuration, folder, faultInjection, maxMemoryBytes }: IncarnationOptions,
   boot: BootParameters,
   now: Tick,
 ): FlightHeader {
@@ -107,7 +108,7 @@ function createHeader(
     // Real nodes all have the default seat: no zone, and weight 1.
     founders: folder.isFounder ? [{ id: folder.nodeId, seat: DEFAULT_SEAT }] : [],
     settings: {
-      ...createCoreSettings(folder.replicationFactor ?? DEFAULT_REPLICAS, configuration),
+      ...createCoreSettings(folder.replicationFactor ?? DEFAULT_REPLICAS, configuration, maxMemoryBytes),
       expectedOwners: boot.expectedOwners,
       ...faultInjection?.settings,
     },

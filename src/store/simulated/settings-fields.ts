@@ -237,7 +237,10 @@ const FIELDS = {
   intentsOnReads: onOff('a transaction also holds the keys that it only reads or checks'),
   finishPrimaryLast: onOff('the decision of a transaction is kept until all its keys have their values'),
 } satisfies Readonly<
-  Record<Exclude<keyof Settings, 'cellPrefix'> | 'bootLikeServer' | 'runLikeServer', unknown>
+  Record<
+    Exclude<keyof Settings, 'cellPrefix' | 'capacityMemoryBytes'> | 'bootLikeServer' | 'runLikeServer',
+    unknown
+  >
 >;
 
 export const SETTING_NAMES: readonly string[] = Object.keys(FIELDS);

@@ -15,6 +15,7 @@ import type { Settings } from '../settings.ts';
 import { createTimerId } from '../timer.ts';
 import { CacheQuery, type QueryResult } from './cache-query.ts';
 import { canServe, tracksCopies } from './cache-settings.ts';
+import type { CapacityLimit } from './capacity-limit.ts';
 import { type CachedCopy, Prefetcher } from './prefetcher.ts';
 
 /** A cache query times out after a quarter of the operation timeout, which leaves time for a normal read. */
@@ -33,6 +34,7 @@ export interface CacheParts {
   readonly settings: Settings;
   readonly view: RingView;
   readonly wallClock: WallClock;
+  readonly capacity: Pick<CapacityLimit, 'generation'> | undefined;
   /** Starts a normal read that bypasses the cache. */
   readonly readUncached: (request: RequestId, operation: Operation, now: Tick, effects: Effects) => void;
 }
@@ -93,6 +95,9 @@ export class Cache {
     const keysToPrefetch = this.#prefetcher.keysToFetch(key, isHit ? copy : undefined, now);
     if (isHit) this.#replyFromCopy(request, operation, copy, effects);
     else if (!this.#queryReplicas(request, key, operation, now, effects)) return false;
+    // The replicas would evict a key that is only read from copies. They count a refresh as a use.
+    if (isHit && copy.generation !== this.#parts.capacity?.generation)
+      this.#prefetch(key, now, effects, { refresh: true });
     for (const keyToPrefetch of keysToPrefetch)
       this.#prefetch(keyToPrefetch, now, effects, { refresh: keyToPrefetch === key });
     if (this.#needsHotKeys) this.#requestHotKeys(effects);
@@ -202,7 +207,14 @@ export class Cache {
       return;
     const lifetime = getCopyLifetime(this.#parts.settings);
     // The lifetime counts from the request, so the copy expires here before the replicas consider it expired.
-    const copy = { record, requestedAt, expiresAt: addTicks(requestedAt, lifetime), isUnreadPrefetch };
+    const generation = this.#parts.capacity?.generation;
+    const copy = {
+      record,
+      requestedAt,
+      expiresAt: addTicks(requestedAt, lifetime),
+      isUnreadPrefetch,
+      generation,
+    };
     this.#put(key, copy, effects);
     effects.note({ kind: 'copy-kept', key, prefetched: isUnreadPrefetch });
   }

@@ -13,6 +13,8 @@ export interface CachedCopy {
   readonly expiresAt: Tick;
   /** Whether the entry was prefetched and has not been read yet. */
   isUnreadPrefetch: boolean;
+  /** The `CapacityLimit.generation` in which the replicas last heard of the key. */
+  readonly generation?: number | undefined;
 }
 
 /** The successor table may be this many times larger than the cache, because its entries are small. */

@@ -1,4 +1,5 @@
 import type { Level, Operation } from '../../../base/model/operation.ts';
+import { hasCapacity } from '../cache/cache-settings.ts';
 import type { Settings } from '../settings.ts';
 
 /** The algorithm that executes an operation. */
@@ -27,5 +28,7 @@ export type QuorumSize = 'one' | 'quorum' | 'majority';
 
 /** Returns the quorum size for an operation at level `one` or `quorum`. */
 export function chooseQuorumSize(operation: Operation, settings: Settings): QuorumSize {
+  // One replica may have evicted the value that the others hold.
+  if (operation.kind === 'delete' && hasCapacity(settings)) return 'quorum';
   return (operation.level ?? settings.level) === 'one' ? 'one' : 'quorum';
 }

@@ -33,7 +33,7 @@ export async function handleDeletePrefix(
   do {
     if (response.destroyed) return;
     const limit = Math.min(KEYS_PER_BATCH, givenLimit - triedCount);
-    const listing = { prefix, after, limit };
+    const listing = { prefix, after, limit, ...(requestQueue.hasCapacity && { asksAll: true as const }) };
     const page = await listPage(requestQueue, response, { listing, level, timeoutMs: getClientMs() });
     if (typeof page === 'string' || performance.now() >= deadline)
       return sendIncomplete(response, deletedCount, []);

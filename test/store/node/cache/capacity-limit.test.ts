@@ -3,6 +3,7 @@ import { key, nodeId } from '../../../../src/base/model/ids.ts';
 import { CapacityLimit } from '../../../../src/store/node/cache/capacity-limit.ts';
 import { WriteAheadLog } from '../../../../src/store/node/durability/write-ahead-log.ts';
 import { DRILL } from '../../../../src/store/node/profiles.ts';
+import { RECORD_BYTES } from '../../../../src/store/node/replication/memory-estimate.ts';
 import { RecordStore } from '../../../../src/store/node/replication/record-store.ts';
 import { EMPTY_LOG } from '../empty-log.ts';
 import { RecordedEffects } from '../recorded-effects.ts';
@@ -11,9 +12,13 @@ class FullReplica {
   readonly effects = new RecordedEffects();
   readonly log = new WriteAheadLog(EMPTY_LOG, DRILL);
   readonly store = new RecordStore(this.log);
-  readonly capacity = new CapacityLimit({ ...DRILL, capacityEntries: 2, capacityBytes: 20 }, this.store);
+  readonly capacity: CapacityLimit;
   #counter = 0;
   #index = -1;
+
+  constructor(limits: object = { capacityEntries: 2, capacityBytes: 20 }) {
+    this.capacity = new CapacityLimit({ ...DRILL, ...limits }, this.store);
+  }
 
   /** @returns the keys that are evicted for it */
   put(name: string, value: string | null): readonly string[] {
@@ -46,11 +51,11 @@ test('the least recently used value is evicted, without a tombstone', (t) => {
   t.is(replica.store.getDurable(key('b')), undefined);
 });
 
-test('bytes count too, and a value larger than the limit is evicted at once', (t) => {
+test('bytes count too, and a value larger than the limit is evicted alone', (t) => {
   const replica = new FullReplica();
   replica.put('a', '123456789');
   t.deepEqual(replica.put('b', '123456789012'), ['a']);
-  t.deepEqual(replica.put('c', 'x'.repeat(30)), ['b', 'c']);
+  t.deepEqual(replica.put('c', 'x'.repeat(30)), ['c']);
 });
 
 test('tombstones are never evicted and do not count', (t) => {
@@ -70,4 +75,34 @@ test('an eviction spares a key whose deletion is not durable yet', (t) => {
   capacity.evict(effects);
   log.markDurable(4, effects);
   t.is(store.getDurable(key('a'))?.value, null);
+});
+
+test('values are evicted at the memory limit, far below the capacity', (t) => {
+  const replica = new FullReplica({ capacityEntries: 1_000, capacityMemoryBytes: 2.5 * RECORD_BYTES });
+  t.deepEqual(
+    ['a', 'b', 'c', 'd'].map((name) => replica.put(name, '1')),
+    [[], [], ['a'], ['b']],
+  );
+});
+
+test('after a restart the earlier writes are evicted first, and the floor is still there', (t) => {
+  const replica = new FullReplica({ capacityEntries: 2 });
+  for (const name of ['z', 'y', 'x']) replica.put(name, '1');
+  const store = new RecordStore(
+    new WriteAheadLog({ entries: replica.log.state.toEntries(), nextIndex: 9 }, DRILL),
+  );
+  t.like(store.evictionFloor.getTombstone(key('z')), { value: null, version: { counter: 1, expired: true } });
+  new CapacityLimit({ ...DRILL, capacityEntries: 1 }, store).evict(replica.effects);
+  t.deepEqual(store.keys(), ['x']);
+});
+
+test('a log without a floor gets one above all its versions, and keeps its records', (t) => {
+  const { store, effects } = new FullReplica();
+  store.evictionFloor.start(nodeId(1), effects);
+  t.is(store.evictionFloor.version, undefined);
+  const old = new FullReplica();
+  old.put('a', '1');
+  old.store.evictionFloor.start(nodeId(1), old.effects);
+  t.true(old.store.evictionFloor.covers({ counter: 1, writer: nodeId(9), incarnation: 9 }));
+  t.deepEqual(old.store.keys(), ['a']);
 });

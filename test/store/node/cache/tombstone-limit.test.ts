@@ -45,7 +45,7 @@ test('all tombstones are offered, and one beyond the capacity is purged once all
   t.is(node.node.allKeys().join(), 'b,c');
 });
 
-test('after the purge a hint of the deleted value is refused, and a read repair is not', (t) => {
+test('after the purge neither a hint nor a read repair brings the deleted value back', (t) => {
   const node = createFullReplica();
   confirm(node, 2);
   confirm(node, 3);
@@ -55,7 +55,7 @@ test('after the purge a hint of the deleted value is refused, and a read repair 
     node.syncDisk();
     return node.node.getRecord(OLDEST.key)?.value;
   });
-  t.deepEqual(values, [undefined, 'old']);
+  t.deepEqual(values, [undefined, undefined]);
 });
 
 test('tombstones within the capacity are purged after hintLifeTicks', (t) => {

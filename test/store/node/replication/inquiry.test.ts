@@ -38,12 +38,22 @@ const TOMBSTONE = recordAt(7, null);
 const CASES = [
   { verb: 'create', found: [undefined, VALUE], reason: 'exists' },
   { verb: 'update', found: [undefined, undefined], reason: 'not-found' },
-  { verb: 'update', found: [VALUE, TOMBSTONE], reason: 'not-found' },
-  { verb: 'delete', found: [TOMBSTONE, undefined], reason: 'not-found' },
+  { verb: 'delete', found: [TOMBSTONE, TOMBSTONE], reason: 'not-found' },
   { verb: 'create', found: [VALUE, TOMBSTONE], reason: undefined },
   { verb: 'update', found: [TOMBSTONE, recordAt(8)], reason: undefined },
   { verb: 'delete', found: [undefined, VALUE], reason: undefined },
 ] as const;
+
+for (const [verb, stale] of [
+  ['update', VALUE],
+  ['delete', undefined],
+] as const)
+  test(`a ${verb} is refused as not-found only when a quorum stores the tombstone`, (t) => {
+    const { last, node, replicas } = beginWrite(verb, stale, TOMBSTONE);
+    t.deepEqual([kindsOf(last), replies(last)], [['store'], []]);
+    const stored = node.receive(replicas[0] ?? 0, { kind: 'stored', request: REQUEST });
+    t.deepEqual(replies(stored), [{ kind: 'failed', reason: 'not-found' }]);
+  });
 
 for (const { verb, found, reason } of CASES) {
   const told = found.map((record) => record?.value ?? (record === undefined ? 'nothing' : 'a tombstone'));

@@ -1,0 +1,76 @@
+import type { Key } from '../../../base/model/ids.ts';
+import type { StoredRecord } from '../../../base/model/record.ts';
+import { compareVersion, type Version } from '../../../base/model/version.ts';
+import type { Effects } from '../effect.ts';
+import { EVICTION_SLICE } from '../log-entry.ts';
+import type { RecordStore } from '../replication/record-store.ts';
+
+/** Bounds the time of a step that adopts a floor. */
+const MAX_KEYS_PER_STEP = 20_000;
+
+/**
+ * All that a replica remembers of the records that it has evicted: a version just above the highest of them. For a key
+ * without a record, the replica acts as if it held a tombstone of that version.
+ *
+ * Invariant: the version that a replica reports for a key never falls. So a quorum still outranks the old value of a
+ * replica that has missed a write, and the worst result of an eviction is a miss.
+ */
+export class EvictionFloor {
+  readonly #store: RecordStore;
+  /** May not be durable yet. */
+  #floor: Version | undefined;
+
+  constructor(store: RecordStore) {
+    this.#store = store;
+    this.#floor = store.log.state.evictionFloor;
+  }
+
+  /** Undefined if nothing was ever evicted. */
+  get version(): Version | undefined {
+    return this.#floor?.counter === 0 ? undefined : this.#floor;
+  }
+
+  /** Called at each start with a capacity. A log without a floor may have lost records of any version that it has seen. */
+  start(self: Version['writer'], effects: Effects): void {
+    if (this.#floor !== undefined) return;
+    const { maxVersionCounter } = this.#store.log.state;
+    const counter = maxVersionCounter === 0 ? 0 : maxVersionCounter + 1;
+    this.evict([], { counter, writer: self, incarnation: 0 }, effects);
+  }
+
+  covers(version: Version): boolean {
+    return this.version !== undefined && compareVersion(version, this.version) <= 0;
+  }
+
+  /** Returns what stands for the key if it has no record. */
+  getTombstone(key: Key): StoredRecord | undefined {
+    const { version } = this;
+    return version && { key, version, value: null };
+  }
+
+  /** Removes durable records, of which none is above `version`. */
+  evict(keys: readonly Key[], version: Version, effects: Effects): void {
+    if (!this.covers(version)) this.#floor = { ...version, expired: true };
+    else if (keys.length === 0) return;
+    this.#store.purge({ kind: 'purge', slice: EVICTION_SLICE, floor: this.#floor ?? version, keys }, effects);
+  }
+
+  /**
+   * Takes over another replica's floor. Any record up to it may be one that an evicted write has replaced.
+   * @returns false if some of those records remain, so that it must be called again
+   */
+  adopt(floor: Version, effects: Effects): boolean {
+    const store = this.#store;
+    const keys: Key[] = [];
+    let isComplete = true;
+    for (const key of store.keys()) {
+      const record = store.getNewest(key);
+      if (record === undefined || compareVersion(record.version, floor) > 0) continue;
+      if (record === store.getDurable(key) && keys.length < MAX_KEYS_PER_STEP) keys.push(key);
+      else isComplete = false;
+    }
+    for (const key of keys) effects.note({ kind: 'record-evicted', key });
+    this.evict(keys, floor, effects);
+    return isComplete;
+  }
+}
