@@ -15,8 +15,8 @@ import { Identity } from './identity.ts';
 type Received = Extract<Input, { readonly kind: 'received' }>;
 
 /**
- * The timer for resending the claim. A timer purpose of its own would renumber all timer IDs (`timer.ts`),
- * and so change run digests. Sharing the ring timer is safe, because `Node` does not exist before the grant.
+ * The timer for resending the claim. A timer purpose of its own would renumber all timer IDs (`timer.ts`).
+ * Sharing the ring timer is safe, because `Node` does not exist before the grant.
  */
 const CLAIM_RETRY_TIMER = createTimerId('ring');
 
