@@ -110,8 +110,8 @@ export const REPLICATION_MUTANTS: readonly Mutant[] = [
   {
     name: 'version-reused',
     file: 'src/store/node/replication/version-clock.ts',
-    find: 'this.#counter = Math.max(this.#counter + 1, date);\n    return { counter: this.#counter,',
-    replace: 'return { counter: Math.max(this.#counter + 1, date),',
+    find: 'this.#counter = Math.max(this.#counter + count, date);\n    return { counter: this.#counter,',
+    replace: 'return { counter: Math.max(this.#counter + count, date),',
     breaks: 'a coordinator forgets the counter it has issued: two writes in one tick share a version',
   },
   {
