@@ -12,6 +12,10 @@ export const put = async (page: Page, key: string, value: string): Promise<void>
   await page.locator('[data-value]').fill(value);
   await page.locator('[data-action="put"]').click();
 };
+export const deleteKey = async (page: Page): Promise<void> => {
+  await page.locator('[data-action="delete"]').click();
+  await page.locator('dialog[open] [data-confirm-button]').click();
+};
 export const green = async (page: Page, count: number): Promise<void> => {
   await until(`${count} green cards`, async () =>
     (await cards(page, '[data-node-state="up"]').count()) === count && (await cards(page).count()) === count

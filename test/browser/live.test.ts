@@ -3,7 +3,7 @@ import { send } from '../store/server/clients.ts';
 import { TestCluster } from '../store/server/running.ts';
 import { axe, barriers } from './barriers.ts';
 import { browserPath } from './chromium.ts';
-import { cards, green, PATIENCE, put, SIZE } from './dashboard.ts';
+import { cards, deleteKey, green, PATIENCE, put, SIZE } from './dashboard.ts';
 import { inBrowser, openAt } from './page.ts';
 
 const BAIT = '<img src=x onerror="window.hacked=1"><script>window.hacked=1</script>';
@@ -78,7 +78,7 @@ inBrowser(
     await page.locator('[data-request-status]', { hasText: JSON.stringify(BAIT) }).waitFor(PATIENCE);
     t.is(await page.locator('main img, main script').count(), 0);
     t.is(await page.evaluate('window.hacked'), undefined);
-    await page.locator('[data-action="delete"]').click();
+    await deleteKey(page);
     await page.locator('[data-holders]', { hasText: `0 of ${SIZE} nodes have it` }).waitFor(PATIENCE);
     t.deepEqual(complaints, []);
     await page.close();
@@ -98,7 +98,11 @@ inBrowser(
     const records = page.locator('[data-record]', { hasText: '"second"' });
     await records.nth(2).waitFor(PATIENCE);
     t.regex((await records.first().textContent()) ?? '', /^n\dPRIMARY"second"\d+@2\.\d+$/);
-    await page.locator('[data-action="delete"]').click();
+    await deleteKey(page);
+    await page.locator('[data-request-status]', { hasText: 'not as shown here' }).waitFor(PATIENCE);
+    await page.locator('[data-action="get"]').click();
+    await page.locator('[data-request-status]', { hasText: '"second"' }).waitFor(PATIENCE);
+    await deleteKey(page);
     await page.locator('[data-record]', { hasText: 'deleted' }).nth(2).waitFor(PATIENCE);
     t.deepEqual(complaints, []);
     await page.close();
@@ -111,19 +115,42 @@ inBrowser('the buttons of the form keep the focus, and a chosen key shows its ow
   const status = page.locator('[data-request-status]');
   await send('PUT', `http://${cluster.node(1)}/kv/chosen`, '{"value":"its own"}');
   await send('PUT', `http://${cluster.node(1)}/kv/lengthy`, JSON.stringify({ value: 'x'.repeat(50_000) }));
-  for (const action of ['put', 'get', 'delete']) {
+  for (const action of ['put', 'get']) {
     await page.locator(`[data-action="${action}"]`).press('Enter');
     await status.getByText(`${action} greeting: `).waitFor();
     t.is(await page.locator('button:focus').getAttribute('data-action'), action);
   }
   await page.locator('[data-keys] button', { hasText: 'chosen' }).click();
-  await page.locator('[data-record]', { hasText: 'its own' }).first().waitFor();
-  t.deepEqual([await page.locator('[data-value]').inputValue(), await status.innerText()], ['"its own"', '']);
-  // The page knows only the start of this value, which Put must not write back.
+  await status.getByText('its own').waitFor();
+  t.is(await page.locator('[data-value]').inputValue(), 'its own');
   await page.locator('[data-keys] button', { hasText: 'lengthy' }).click();
-  await page.locator('[data-record]', { hasText: 'xxx' }).first().waitFor();
-  await page.locator('[data-action="put"]').click();
-  t.is(await status.innerText(), 'put lengthy: type a value first');
+  await status.getByText('characters').waitFor();
+  t.is(await page.locator('[data-value]').inputValue(), 'x'.repeat(50_000));
+  await page.close();
+});
+
+inBrowser('the form changes only a value that it has shown, and keeps its expiry', async (t) => {
+  t.timeout(PATIENCE.timeout);
+  const { page } = await openAt(`${cluster.controller}/`);
+  const status = page.locator('[data-request-status]');
+  const url = `http://${cluster.node(1)}/kv/precious`;
+  const read = async () => {
+    const response = await fetch(url);
+    const { value } = (await response.json()) as { value: unknown };
+    return { value, expires: response.headers.get('record-expires') };
+  };
+  await send('PUT', `${url}?ttl_ms=600000`, '{"value":"mine"}');
+  const stored = await read();
+  await put(page, 'precious', 'unseen');
+  await status.getByText('not as shown here').waitFor();
+  await page.locator('[data-key]').press('Enter');
+  await page.locator('[data-expiry]').waitFor();
+  t.deepEqual([await page.locator('[data-value]').inputValue(), await read()], ['mine', stored]);
+  await put(page, 'precious', '1.10');
+  await status.getByText('replicas have it').waitFor();
+  const edited = await read();
+  t.is(edited.value, '1.10');
+  t.true(Math.abs(Number(edited.expires) - Number(stored.expires)) < 1_000);
   await page.close();
 });
 
@@ -198,7 +225,7 @@ inBrowser('keys and values of any kind are shown as text', async (t) => {
   await put(page, '..', 'x');
   await page.locator('[data-request-status]', { hasText: 'a browser cannot use the key' }).waitFor(PATIENCE);
   t.deepEqual(complaints, []);
-  await put(page, 'number', '9007199254740993');
+  await put(page, 'number', '[9007199254740993]');
   await page.locator('[data-request-status]', { hasText: /9007199254740993 does not fit/ }).waitFor(PATIENCE);
   await page.close();
 });

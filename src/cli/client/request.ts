@@ -2,8 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { setFlagsFromString } from 'node:v8';
-import { stringifyDeep, tryParseJson } from '../../base/lib/json.ts';
+import { type Json, stringifyDeep } from '../../base/lib/json.ts';
 import { requireShallow } from '../../base/lib/limits.ts';
+import { parseTypedValue } from '../../base/lib/typed-value.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { explainFileError } from '../../base/os/system-error.ts';
 import { badInput, badUsage, UserError, withinLimits } from '../../base/os/user-error.ts';
@@ -126,16 +127,13 @@ export function exitStatusFor(status: number): ExitStatus {
 }
 
 /**
- * Parses a value as JSON, falling back to a plain string, so that both `put k hello` and `put k '{"a":1}'`
- * work. A number that would not read back as typed, such as `1.10` or `123456e7`, is a string too.
+ * Parses a value with `parseTypedValue`.
  * @throws UserError if an object or array contains a number that would lose precision
  */
 export function parseValueArgument(text: string): unknown {
-  const value = tryParseJson(text);
-  if (value === undefined) return text;
-  withinLimits('the value', () => requireShallow(value));
-  // The line break that `echo` adds does not count.
-  if (typeof value === 'number') return JSON.stringify(value) === text.replace(/\r?\n$/, '') ? value : text;
+  const value = parseTypedValue(text);
+  if (typeof value !== 'object') return value;
+  withinLimits('the value', () => requireShallow(value as Json));
   const lossyNumber = findLossyNumber(text);
   if (lossyNumber === undefined) return value;
   throw badInput(

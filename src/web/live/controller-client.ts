@@ -1,9 +1,11 @@
 import { tryParseJson } from '../../base/lib/json.ts';
+import { parseTypedValue } from '../../base/lib/typed-value.ts';
 
 /** An HTTP response from the controller. Status 0 means that the request failed without a response. */
 export interface ControllerResponse {
   readonly status: number;
   readonly text: string;
+  readonly headers?: Headers;
 }
 
 /** HTTP client for the controller, the process that manages a cluster's nodes and serves its page. */
@@ -21,7 +23,7 @@ export class ControllerClient {
     try {
       const init = { method, headers, ...(body === undefined ? {} : { body }) };
       const response = await this.#fetch(path, init);
-      return { status: response.status, text: await response.text() };
+      return { status: response.status, text: await response.text(), headers: response.headers };
     } catch {
       return { status: 0, text: '' };
     }
@@ -55,12 +57,10 @@ export function encodeKey(key: string): string {
   return encodeURIComponent(key.replace(/\p{Surrogate}/gu, '\ufffd'));
 }
 
-/**
- * Formats user input as the body of a write: as JSON if it is valid JSON, otherwise as a string. Valid JSON is
- * passed through verbatim, since a round trip could change its numbers.
- */
+/** Formats user input as the body of a write. A list or object is passed verbatim, so that a node can refuse a number in it. */
 export function formatValueBody(input: string): string {
-  return tryParseJson(input) === undefined ? JSON.stringify({ value: input }) : `{"value":${input}}`;
+  const value = parseTypedValue(input);
+  return typeof value === 'string' ? JSON.stringify({ value }) : `{"value":${input}}`;
 }
 
 /** Whether a key can be used in a URL. Browsers resolve `.` and `..` as path segments, even if encoded. */

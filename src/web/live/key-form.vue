@@ -1,51 +1,52 @@
 <script setup lang="ts">
-// A form to put, get and delete keys in the live cluster. It emits `requestDone` after each request, so that
-// the page can refresh the key's records.
+// A form to put, get and delete keys in the live cluster. It changes a key only if that is still as the form has shown
+// it. It emits `requestDone` after each request, so that the page can refresh the key's records.
 
 import { computed, ref } from 'vue';
+import { stringifyDeep } from '../../base/lib/json.ts';
+import { formatTypedValue } from '../../base/lib/typed-value.ts';
 import { formatCount } from '../../base/lib/words.ts';
+import type ConfirmDialog from '../controls/confirm-dialog.vue';
 import SteadyButton from '../controls/steady-button.vue';
 import LegibleText from '../style/legible-text.vue';
 import type { NodeCard } from './card.ts';
 import type { ControllerClient, ControllerResponse } from './controller-client.ts';
 import { encodeKey, formatValueBody, isAddressable } from './controller-client.ts';
 import { describeKeyFailure } from './describe-safety.ts';
-import { findWholeValue, type KnownRecord } from './known-records.ts';
 
 const props = defineProps<{
   controller: ControllerClient;
   selectedKey: string;
   /** The replicas of the selected key. */
   replicas: readonly number[];
-  records: ReadonlyMap<number, KnownRecord>;
   cards: readonly NodeCard[];
+  confirmDialog: InstanceType<typeof ConfirmDialog> | undefined;
 }>();
 const emit = defineEmits<{ select: [key: string]; requestDone: [] }>();
+
+/** A value that the form has read or written. `expires` is in Unix milliseconds. */
+interface ShownValue {
+  readonly key: string;
+  readonly etag: string;
+  readonly expires: number | undefined;
+}
 
 const MAX_SHOWN_LENGTH = 2_000;
 const RANDOM_KEY_COUNT = 20;
 
 const key = ref('greeting');
-/** Undefined while the field shows the stored value of the chosen key. */
-const typedValue = ref<string | undefined>('hello');
-const value = computed({
-  get: () => typedValue.value ?? findWholeValue(props.records) ?? '',
-  set: (text: string) => {
-    typedValue.value = text;
-  },
-});
+const value = ref('hello');
+const lastShown = ref<ShownValue>();
+const shown = computed(() => (lastShown.value?.key === key.value ? lastShown.value : undefined));
 const message = ref('');
 const isBusy = ref(false);
 
 /** Shows a key that was chosen elsewhere on the page, with its own value. */
 function choose(chosenKey: string): void {
-  [key.value, typedValue.value, message.value] = [chosenKey, undefined, ''];
-  emit('select', chosenKey);
+  [key.value, value.value, lastShown.value] = [chosenKey, '', undefined];
+  void getKey();
 }
 defineExpose({ choose });
-
-const requestKey = (method: string, keyName: string, body?: string) =>
-  props.controller.request(method, `/kv/${encodeKey(keyName)}`, body);
 
 /** Runs an operation with the buttons disabled, and shows the text that it returns in the status line. */
 async function runWithStatus(label: string, operation: () => Promise<string>) {
@@ -66,33 +67,71 @@ function describeWrite(response: ControllerResponse, method: 'PUT' | 'DELETE'): 
   return `${subject} ${method === 'PUT' ? 'it' : 'deleted it'}${note === undefined ? '' : ', the others will soon'}`;
 }
 
-function describeRead(response: ControllerResponse): string {
-  const { value: storedValue } = JSON.parse(response.text) as { readonly value: unknown };
-  const text = JSON.stringify(storedValue);
-  return text.length > MAX_SHOWN_LENGTH
-    ? `${text.slice(0, MAX_SHOWN_LENGTH)} … (${text.length} characters)`
-    : text;
-}
-
-async function submit(method: 'PUT' | 'GET' | 'DELETE') {
+/** Sends a request for the key in the form. `onSuccess` returns the status line. */
+async function requestKey(
+  method: 'PUT' | 'GET' | 'DELETE',
+  { query = '', body, headers }: { query?: string; body?: string; headers?: Record<string, string> },
+  onSuccess: (response: ControllerResponse, keyName: string) => string,
+): Promise<void> {
   const keyName = key.value;
   if (!isAddressable(keyName)) {
     message.value = `a browser cannot use the key '${keyName}' in a URL; use the command line instead`;
     return;
   }
-  if (method === 'PUT' && typedValue.value === undefined && value.value === '') {
-    message.value = `put ${keyName}: type a value first`;
-    return;
-  }
   emit('select', keyName);
-  const body = method === 'PUT' ? formatValueBody(value.value) : undefined;
   await runWithStatus(`${method.toLowerCase()} ${keyName}`, async () => {
-    const response = await requestKey(method, keyName, body);
-    if (response.status === 404) return 'there is no such key';
-    if (response.status !== 200)
+    const response = await props.controller.request(
+      method,
+      `/kv/${encodeKey(keyName)}${query}`,
+      body,
+      headers,
+    );
+    if (response.status === 200 || response.status === 201) return onSuccess(response, keyName);
+    if (response.status === 412)
+      return 'nothing was changed, since the key is not as shown here: press Get first';
+    if (response.status !== 404)
       return describeKeyFailure(response, props.selectedKey === keyName ? props.replicas : [], props.cards);
-    return method === 'GET' ? describeRead(response) : describeWrite(response, method);
+    if (lastShown.value?.key === keyName) lastShown.value = undefined;
+    return 'there is no such key';
   });
+}
+
+function getKey(): Promise<void> {
+  return requestKey('GET', {}, ({ text, headers }, keyName) => {
+    const { value: storedValue } = JSON.parse(text) as { readonly value: unknown };
+    const expires = Number(headers?.get('record-expires')) || undefined;
+    if (key.value === keyName) {
+      value.value = formatTypedValue(storedValue);
+      lastShown.value = { key: keyName, etag: headers?.get('etag') ?? '', expires };
+    }
+    const json = stringifyDeep(storedValue);
+    return json.length > MAX_SHOWN_LENGTH
+      ? `${json.slice(0, MAX_SHOWN_LENGTH)} … (${json.length} characters)`
+      : json;
+  });
+}
+
+function putKey(): Promise<void> {
+  const { etag, expires } = shown.value ?? {};
+  const condition =
+    etag === undefined
+      ? { headers: { 'if-none-match': '*' } }
+      : { query: '?keep_ttl=true', headers: { 'if-match': etag } };
+  return requestKey('PUT', { ...condition, body: formatValueBody(value.value) }, (response, keyName) => {
+    lastShown.value = { key: keyName, etag: response.headers?.get('etag') ?? '', expires };
+    return describeWrite(response, 'PUT');
+  });
+}
+
+function confirmDelete(): void {
+  const headers = shown.value === undefined ? {} : { 'if-match': shown.value.etag };
+  const question = { title: 'Delete this key?', text: 'Its value cannot be restored.', action: 'Delete' };
+  props.confirmDialog?.open(question, () =>
+    requestKey('DELETE', { headers }, (response) => {
+      lastShown.value = undefined;
+      return describeWrite(response, 'DELETE');
+    }),
+  );
 }
 
 async function putRandomKeys() {
@@ -100,34 +139,39 @@ async function putRandomKeys() {
     const numbers = [...crypto.getRandomValues(new Uint16Array(RANDOM_KEY_COUNT))];
     const responses = await Promise.all(
       numbers.map((number) =>
-        requestKey('PUT', `random-${number.toString(36)}`, formatValueBody(`${number}`)),
+        props.controller.request('PUT', `/kv/random-${number.toString(36)}`, formatValueBody(`${number}`), {
+          'if-none-match': '*',
+        }),
       ),
     );
-    return `${responses.filter(({ status }) => status === 200).length} were written`;
+    return `${responses.filter(({ status }) => status === 200 || status === 201).length} were written`;
   });
 }
 </script>
 
 <template>
-  <form class="form" aria-label="Keys" @submit.prevent="submit('PUT')">
+  <form class="form" aria-label="Keys" @submit.prevent="putKey">
     <label>
       <span class="small muted">Key</span>
       <input
         v-model="key"
         type="text" class="mono" autocomplete="off" data-key
-        @input="typedValue = value" @change="emit('select', key)"
+        @keydown.enter.prevent="getKey" @change="emit('select', key)"
       />
     </label>
     <label>
       <span class="small muted">Value, JSON or text</span>
       <input v-model="value" type="text" class="mono" autocomplete="off" data-value />
     </label>
+    <p v-if="shown?.expires !== undefined" class="small expiry" data-expiry>
+      Expires at {{ new Date(shown.expires).toLocaleString() }}. Put keeps that time.
+    </p>
     <span class="buttons">
       <SteadyButton type="submit" class="primary" :disabled="isBusy || key === ''" data-action="put">Put</SteadyButton>
-      <SteadyButton :disabled="isBusy || key === ''" data-action="get" @click="submit('GET')">Get</SteadyButton>
+      <SteadyButton :disabled="isBusy || key === ''" data-action="get" @click="getKey">Get</SteadyButton>
       <SteadyButton
         :disabled="isBusy || key === ''" data-action="delete"
-        @click="submit('DELETE')"
+        @click="confirmDelete"
       >Delete</SteadyButton>
       <SteadyButton :disabled="isBusy" data-action="random" @click="putRandomKeys">Random data</SteadyButton>
     </span>
@@ -139,6 +183,7 @@ async function putRandomKeys() {
 .form { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: 0.6rem 0.7rem; }
 label { display: grid; gap: 0.15rem; min-width: 0; }
 input { width: 100%; }
+.expiry { grid-column: 1 / -1; color: var(--soft); }
 .buttons { grid-column: 1 / -1; display: flex; flex-wrap: wrap; gap: 0.5rem; }
 .message {
   grid-column: 1 / -1;

@@ -65,14 +65,6 @@ export function findNewestVersion(records: readonly KeyRecord[]): string | undef
   return newest?.version;
 }
 
-/** Returns the JSON of the newest value, unless it is deleted, or so long that only its start is known. */
-export function findWholeValue(known: ReadonlyMap<number, KnownRecord>): string | undefined {
-  const records = [...known.values()].flatMap(({ record }) => record ?? []);
-  const newestVersion = findNewestVersion(records);
-  const { value, length } = records.find(({ version }) => version === newestVersion) ?? {};
-  return value?.length === length ? value : undefined;
-}
-
 /** Parses a version such as `7@n2.1+` into its sort key: counter, writer, incarnation, and 1 if expired (`+`). */
 function parseVersion(version: string): readonly number[] {
   return [...(version.match(/\d+/g) ?? []).map(Number), version.endsWith('+') ? 1 : 0];

@@ -201,7 +201,7 @@ function handleSignal(action: 'pause' | 'continue' | 'kill', node: number) {
         </section>
         <section class="panel keys" aria-label="Keys">
           <KeyForm
-            ref="keyForm" :records="records"
+            ref="keyForm" :confirm-dialog="confirmDialog"
             :controller="controller" :selected-key="selectedKey" :replicas="replicas" :cards="cards"
             @select="details.selectKey($event)" @request-done="details.refreshSelectedRecords()"
           />
