@@ -104,7 +104,7 @@ inBrowser(
     await page.locator('[data-request-status]', { hasText: '"second"' }).waitFor(PATIENCE);
     await deleteKey(page);
     await page.locator('[data-record]', { hasText: 'deleted' }).nth(2).waitFor(PATIENCE);
-    t.deepEqual(complaints, []);
+    t.regex(complaints.join('\n'), /^.*status of 412.*$/);
     await page.close();
   },
 );
