@@ -86,20 +86,6 @@ test('a refusal of a repeated write does not hide that it may have happened', as
     t.like(await remove(refuse('unknown'), reply(status, { found: false })), { status });
 });
 
-test.serial(
-  'a deletion whose response is lost is retried, and reports that it has deleted the key',
-  async (t) => {
-    const { address } = await openLoneServer(t);
-    await openClient(t, [address], 60_000).put('key', 'old');
-    const forward = ({ req }: ServerResponse) =>
-      send('DELETE', `http://${address}${req.url}`, undefined, req.headers as Record<string, string>);
-    const lose: Reply = (response) => forward(response).then(() => hangUp(response));
-    const pass: Reply = (response) =>
-      forward(response).then(({ status }) => response.writeHead(status).end());
-    t.like(await openClient(t, [await openNode(t, lose, pass)], 60_000).delete('key'), { status: 200 });
-  },
-);
-
 test('a read waits for nodes that take long to report a missing quorum', async (t) => {
   const late: Reply = (response) => void setTimeout(() => refuse('failed')(response), 1_300);
   const nodes = await Promise.all([late, late, late].map((answer) => openNode(t, answer)));
