@@ -82,8 +82,8 @@ export const CACHE_MUTANTS: readonly Mutant[] = [
   {
     name: 'eviction-without-floor',
     file: 'src/store/node/cache/eviction-floor.ts',
-    find: 'return this.#floor?.counter === 0 ? undefined : this.#floor;',
-    replace: 'return undefined;',
+    find: 'return version && { key, version, value: null };',
+    replace: 'return key === undefined ? version && { key, version, value: null } : undefined;',
     breaks:
       'a replica forgets that it has seen an evicted write, so the old value of another replica returns',
   },

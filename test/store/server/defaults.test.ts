@@ -2,14 +2,16 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
+import { nodeId } from '../../../src/base/model/ids.ts';
 import { readServeSettings } from '../../../src/cli/live/configure.ts';
+import { Founding } from '../../../src/store/node/cluster/founding.ts';
 import { countExpectedNodes } from '../../../src/store/server/configuration.ts';
 import { createCoreSettings } from '../../../src/store/server/settings.ts';
 import { temporaryFolder } from '../../cli/application.ts';
 import { follow } from '../../cli/follow.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 import { send } from './clients.ts';
-import { openLoneServer, openReplicas } from './lone-server.ts';
+import { createRecordingLog, openLoneServer, openReplicas } from './lone-server.ts';
 import { freePorts, Running, until } from './running.ts';
 import { StoreClient } from './store-client.ts';
 
@@ -39,9 +41,31 @@ test.serial('one empty node with --replicas 3 denies no key and grants no lock',
   t.is((await send('POST', `http://${address}/locks/l?timeout_ms=100`, '{"holder":"a"}')).status, 503);
 });
 
+test.serial('a node with a capacity cannot join a cluster that is meant to keep its keys', async (t) => {
+  const { address, node } = await openLoneServer(t);
+  const log = createRecordingLog();
+  await openLoneServer(t, { join: [address], capacity: '1' }, log);
+  await until('the refusal', async () => log.lines.find((line) => line.includes('give it to all nodes')));
+  t.deepEqual(node.mesh.connected(), []);
+});
+
+test('scanning nodes elect a founder only if they were told how many they are', (t) => {
+  const isDue = (isExpectNodesDefault: boolean) => {
+    const start = { id: nodeId(1), address: 'b:1', cluster: '', replicas: 3, join: [], joinOnly: false };
+    const founding = new Founding({
+      ...start,
+      scan: ['a:1', 'b:1', 'c:1'],
+      expectNodes: 2,
+      isExpectNodesDefault,
+    });
+    return founding.isDue([{ cluster: '', self: { node: nodeId(2), address: 'c:1' }, replicas: 0 }], 60_000);
+  };
+  t.deepEqual([isDue(false), isDue(true)], [true, false]);
+});
+
 test('the default level is linearizable, unless a stale cache or a capacity was chosen', (t) => {
   const getLevel = (flags: Record<string, string>) =>
-    createCoreSettings(3, readServeSettings(flags, {})).level;
+    createCoreSettings(3, readServeSettings(flags, {}), 2 ** 30).level;
   for (const cache of ['off', 'validate', 'lease']) t.is(getLevel({ cache }), 'linearizable');
   for (const cache of ['ttl', 'invalidate', 'update']) t.is(getLevel({ cache }), 'quorum');
   t.is(getLevel({ capacity: '10' }), 'quorum');

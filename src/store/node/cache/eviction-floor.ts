@@ -17,25 +17,12 @@ const MAX_KEYS_PER_STEP = 20_000;
  */
 export class EvictionFloor {
   readonly #store: RecordStore;
-  /** May not be durable yet. */
-  #floor: Version | undefined;
+  /** Undefined if nothing was ever evicted. It may not be durable yet. */
+  version: Version | undefined;
 
   constructor(store: RecordStore) {
     this.#store = store;
-    this.#floor = store.log.state.evictionFloor;
-  }
-
-  /** Undefined if nothing was ever evicted. */
-  get version(): Version | undefined {
-    return this.#floor?.counter === 0 ? undefined : this.#floor;
-  }
-
-  /** Called at each start with a capacity. A log without a floor may have lost records of any version that it has seen. */
-  start(self: Version['writer'], effects: Effects): void {
-    if (this.#floor !== undefined) return;
-    const { maxVersionCounter } = this.#store.log.state;
-    const counter = maxVersionCounter === 0 ? 0 : maxVersionCounter + 1;
-    this.evict([], { counter, writer: self, incarnation: 0 }, effects);
+    this.version = store.log.state.evictionFloor;
   }
 
   covers(version: Version): boolean {
@@ -50,9 +37,12 @@ export class EvictionFloor {
 
   /** Removes durable records, of which none is above `version`. */
   evict(keys: readonly Key[], version: Version, effects: Effects): void {
-    if (!this.covers(version)) this.#floor = { ...version, expired: true };
+    if (!this.covers(version)) this.version = { ...version, expired: true };
     else if (keys.length === 0) return;
-    this.#store.purge({ kind: 'purge', slice: EVICTION_SLICE, floor: this.#floor ?? version, keys }, effects);
+    this.#store.purge(
+      { kind: 'purge', slice: EVICTION_SLICE, floor: this.version ?? version, keys },
+      effects,
+    );
   }
 
   /**

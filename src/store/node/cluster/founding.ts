@@ -17,6 +17,8 @@ export interface StartOptions {
   readonly join: readonly string[];
   readonly scan: readonly string[];
   readonly expectNodes: number;
+  /** Set if nobody has stated `expectNodes`, so that two groups of nodes may each be that many. */
+  readonly isExpectNodesDefault?: boolean;
   readonly joinOnly: boolean;
 }
 
@@ -60,8 +62,9 @@ export class Founding {
    * nodes waiting, since it cannot tell a node that is missing from one that it cannot reach.
    */
   #isElected(peers: readonly Handshake[]): boolean {
-    const { id, join, expectNodes } = this.#options;
-    if (join.length > 0 || expectNodes === 1 || peers.length + 1 < expectNodes) return false;
+    const { id, join, expectNodes, isExpectNodesDefault } = this.#options;
+    if (join.length > 0 || isExpectNodesDefault || expectNodes === 1 || peers.length + 1 < expectNodes)
+      return false;
     return peers.every(({ self, ring }) => self.node > id && self.address !== this.#firstSeed && !ring);
   }
 }

@@ -95,14 +95,3 @@ test('after a restart the earlier writes are evicted first, and the floor is sti
   new CapacityLimit({ ...DRILL, capacityEntries: 1 }, store).evict(replica.effects);
   t.deepEqual(store.keys(), ['x']);
 });
-
-test('a log without a floor gets one above all its versions, and keeps its records', (t) => {
-  const { store, effects } = new FullReplica();
-  store.evictionFloor.start(nodeId(1), effects);
-  t.is(store.evictionFloor.version, undefined);
-  const old = new FullReplica();
-  old.put('a', '1');
-  old.store.evictionFloor.start(nodeId(1), old.effects);
-  t.true(old.store.evictionFloor.covers({ counter: 1, writer: nodeId(9), incarnation: 9 }));
-  t.deepEqual(old.store.keys(), ['a']);
-});
