@@ -49,6 +49,8 @@ export class EdnEventParser {
       else if (cursor.skipText(':time ')) time = cursor.read();
       else if (cursor.skipText(':key ')) key = cursor.read();
       else if (cursor.skipText(':final? ')) isFinal = cursor.read() === true;
+      // An error may say that a read has found nothing.
+      else if (cursor.skipText(':error ')) return this.#rewind(cursor, start);
       else {
         // Skip an unknown field and its value.
         hasOtherFields = cursor.read() !== 'index' || hasOtherFields;

@@ -8,7 +8,7 @@ import { isReadVerb } from '../history/verb.ts';
 import { isPresent } from '../json-shapes.ts';
 import { hasDuration } from './interval.ts';
 import { addOperation } from './operation-record.ts';
-import { isError, parseStatus } from './status.ts';
+import { isError, isMissingKey, parseStatus } from './status.ts';
 import { readEventTime, readTimeRemainder } from './time.ts';
 
 const EVENT_TYPES_BY_NAME = new Map<Json | undefined, EventType>([
@@ -39,6 +39,7 @@ export function addRecord(table: EventTable, record: RawRecord, line: number): v
 function addEvent(table: EventTable, record: RawRecord, type: EventType, line: number): void {
   let { process, key, value, time } = record;
   let verbField = record.operation ?? record.f;
+  let error = record['error'];
   // Most files use the standard field names, so resolve aliases (which is slow) only if there are others.
   if (Object.keys(record).some((name) => !STANDARD_NAMES.has(name))) {
     const fields = canonicalizeFields(record);
@@ -48,6 +49,7 @@ function addEvent(table: EventTable, record: RawRecord, type: EventType, line: n
     if (value === undefined) value = fields.value;
     if (type === 'ok' && fields.output !== undefined && !isPresent(value)) value = fields.output;
     time ??= fields.time;
+    error ??= fields.error;
   }
   if (process === undefined) process = UNNAMED_PROCESS;
   // Jepsen's nemesis injects faults and is not a client.
@@ -61,7 +63,10 @@ function addEvent(table: EventTable, record: RawRecord, type: EventType, line: n
       `process ${formatShortValue(process)}; expected a whole number from 0 or a text`,
     );
   const verb = parseVerb(verbField, type, value, line);
-  const eventType = type === 'ok' ? parseEndType(record, verb, line) : type;
+  const hasReadNothing = type !== 'invoke' && !isPresent(value) && isMissingKey(error) && isReadVerb(verb);
+  // A register always has a value, so a `read` of nothing returns `null`.
+  if (hasReadNothing && verb !== 'get') value = null;
+  const eventType = hasReadNothing ? 'ok' : type === 'ok' ? parseEndType(record, verb, line) : type;
   const parsedTime = readEventTime(table, time, line);
   const processIndex = table.findOrAddProcess(process);
   table.add(

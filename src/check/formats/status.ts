@@ -102,6 +102,15 @@ const NO_ERROR: readonly (Json | undefined)[] = [
   'null',
 ];
 
+/** An error that says only this. With any other word, something else may be missing, such as a host or a table. */
+const MISSING_KEY =
+  /^(?:err(?:or)?:? ?)?(?:(?:404 |key (?:\S+ )?|key)?not ?found|no ?such ?key|key ?does ?not ?exist)(?: ?error| ?exception)?\.?$/;
+
+/** Whether the whole error says that the key was not found. A read with such an error has read nothing. */
+export function isMissingKey(error: Json | undefined): boolean {
+  return typeof error === 'string' && MISSING_KEY.test(error.trim().toLowerCase().replaceAll(/[-_]/g, ' '));
+}
+
 /** Returns true if an error field reports an actual error. */
 export function isError(error: Json | undefined): boolean {
   return !NO_ERROR.includes(error);

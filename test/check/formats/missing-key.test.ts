@@ -1,0 +1,44 @@
+import test from 'ava';
+import { judgeText } from './judge-text.ts';
+
+const toLines = (...records) => records.map((record) => JSON.stringify(record)).join('\n');
+/** Each has an acknowledged write, and then a read with an error. */
+const FORMATS = {
+  operations: (error) =>
+    toLines(
+      { op: 'put', key: 'x', value: 1, start: 1, end: 2 },
+      { op: 'get', key: 'x', error, start: 3, end: 4 },
+    ),
+  CSV: (error) => `op,key,value,start,end,status,error\nput,x,1,1,2,ok,\nget,x,,3,4,error,${error}\n`,
+  events: (error) =>
+    toLines(
+      ...['invoke', 'ok'].map((type) => ({ process: 0, type, f: 'write', value: 1 })),
+      { process: 0, type: 'invoke', f: 'read' },
+      { process: 0, type: 'info', f: 'read', error },
+    ),
+  EDN: (error) => `{:process 0 :type :invoke :f :write :value 1}\n{:process 0 :type :ok :f :write :value 1}
+{:process 0 :type :invoke :f :read :value nil}\n{:process 0 :type :fail :f :read :value nil :error "${error}"}`,
+};
+
+for (const [name, format] of Object.entries(FORMATS))
+  test(`in ${name}, a read has read nothing only if its whole error says that the key was not found`, (t) => {
+    for (const error of [
+      'not found',
+      'Key not found',
+      'NoSuchKey',
+      'ErrKeyNotFound',
+      'key x not found',
+      'not-found',
+    ])
+      t.is(judgeText(format(error)).verdict.kind, 'broken', error);
+    for (const error of ['host not found', 'leader not found', 'not found: timeout', 'timeout'])
+      t.is(judgeText(format(error)).verdict.kind, 'undecided', error);
+  });
+
+test('a write with such an error may still have taken effect', (t) => {
+  const text = toLines(
+    { op: 'put', key: 'x', value: 1, error: 'not found', start: 1, end: 2 },
+    { op: 'get', key: 'x', value: 1, start: 3, end: 4 },
+  );
+  t.is(judgeText(text).verdict.kind, 'holds');
+});
