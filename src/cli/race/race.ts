@@ -1,4 +1,5 @@
 import type { ExitStatus } from '../../base/os/exit-status.ts';
+import { checkOutputFile } from '../../base/os/output-file.ts';
 import { searchRaces } from '../../runner/drive/race-search.ts';
 import { formatJson } from '../../runner/drive/result-files.ts';
 import { locateTestcase } from '../../runner/open/examples.ts';
@@ -33,6 +34,7 @@ async function race(
   terminal = new SearchConsole(flags),
 ): Promise<ExitStatus> {
   const { seed = testcase.seed, depth = 'default', outFolder } = flags;
+  checkOutputFile(flags.sarif, 'SARIF report', '--sarif');
   const paint = await choosePaint(flags.color);
   const formatLine = (label: string, text: string): string => `  ${paint.faint(label)}  ${text}`;
   const onSaved = (finding: RaceFinding, command: string, twin: string | undefined): void =>

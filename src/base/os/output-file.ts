@@ -1,0 +1,34 @@
+/** Keeps a flag that names an output from destroying an input, as `--junit *.yaml` would destroy the first scenario. */
+
+import { closeSync, openSync, readSync, statSync } from 'node:fs';
+import { attempt } from '../lib/attempt.ts';
+import { explainFailedWrite } from './system-error.ts';
+import { badInput } from './user-error.ts';
+
+/** How each kind of output begins. */
+const SIGNATURES = {
+  'JUnit report': /^<\?xml [^>]*>\s*<testsuites\b/,
+  'SARIF report': /^\{\s*"\$schema": "[^"]*\/sarif-/,
+  'report of Orrery':
+    /^<!doctype html>\n<html lang="en">\n<head>\n.*\n<meta http-equiv="Content-Security-Policy" /,
+} as const;
+const HEAD_BYTES = 256;
+
+/** Throws a `UserError` if `path` is a file with other contents than an earlier output of this kind. */
+export function checkOutputFile(path: string | undefined, kind: keyof typeof SIGNATURES, flag: string): void {
+  // /dev/stdout may lead to a log file, and the write reports any other trouble.
+  if (path === undefined || path.startsWith('/dev/') || !attempt(() => statSync(path).isFile())) return;
+  const advice = `give ${flag} another path`;
+  const head = explainFailedWrite(path, advice, () => readHead(path));
+  if (head !== '' && !SIGNATURES[kind].test(head))
+    throw badInput(`${path}: ${flag} would overwrite this file, which is no ${kind}; ${advice}`);
+}
+
+function readHead(path: string): string {
+  const [fd, buffer] = [openSync(path, 'r'), Buffer.alloc(HEAD_BYTES)];
+  try {
+    return buffer.toString('latin1', 0, readSync(fd, buffer));
+  } finally {
+    closeSync(fd);
+  }
+}
