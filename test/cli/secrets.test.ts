@@ -103,7 +103,7 @@ function runAll(t: ExecutionContext, folder: string, commands: Readonly<Record<s
 
 function listFiles(folder: string): readonly string[] {
   return readdirSync(folder)
-    .filter((name) => !['.env', 'trace.ndjson'].includes(name))
+    .filter((name) => name !== '.env')
     .map((name) => join(folder, name))
     .flatMap((path) => (statSync(path).isDirectory() ? listFiles(path) : path));
 }

@@ -41,6 +41,14 @@ test('the secrets of a scenario are masked wherever they stand, unless they are 
   t.is(mask('k3y-of-jwt, Tr0ub4dor, postgres, shop-2000', secrets), '***, ***, postgres, shop-2000');
 });
 
+test('a word is masked as the password of a URL, unless it is also its user, scheme or host', (t) => {
+  const list = (url: string) =>
+    new Set(listSecrets({ service: 'app', file: 'app.js', env: {} }, [['DB_URL', url]]));
+  t.deepEqual(list('postgres://app:marmalade@db/app'), new Set(['marmalade']));
+  for (const url of ['mysql://shop:shop@db', 'postgres://app:postgres@db', 'amqp://app:rabbit@rabbit:5672'])
+    t.deepEqual(list(url), new Set(), url);
+});
+
 function mask(text: string, secrets: readonly string[]): string {
   const masker = new Masker();
   for (const secret of secrets) masker.add(secret);
