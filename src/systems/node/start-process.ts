@@ -9,6 +9,7 @@ import type { Globals } from '../sandbox/globals/create-globals.ts';
 import { saveFiles } from './fs/save-files.ts';
 import type { ServiceFolder } from './fs/service-folder.ts';
 import { decodeHttpRequest, ExternalRequests } from './http/external-request.ts';
+import { refuseProxy } from './http/ignored-proxy.ts';
 import type { SourceLocator } from './load/source-locator.ts';
 import { createModules } from './modules/create-modules.ts';
 import type { SimulatedSocket } from './net/socket.ts';
@@ -37,6 +38,9 @@ export function startNodeProcess(
     locateError: (error) => locator.locateCaller(error),
     locateLine: (error) => locator.locateError(error),
   });
+  const { env } = kernel.plan;
+  if (env?.['NODE_USE_ENV_PROXY'] === '1' || env?.['NODE_OPTIONS']?.includes('--use-env-proxy'))
+    refuseProxy(kernel, 'NODE_USE_ENV_PROXY', env);
   if (kernel.observer?.findsOrigins === true && serviceFolder !== undefined)
     process.origins = new OriginTracker({
       isRunning: () => process.isRunning,

@@ -142,7 +142,7 @@ setTimeout(() => { throw new Error('the own error'); }, 50);`;
 });
 
 if ('setGlobalProxyFromEnv' in http)
-  test('a service that sets a proxy is warned that its requests bypass it', async (t) => {
+  test('a service that sets a proxy is told that its requests bypass it', async (t) => {
     const app = `import http from 'node:http';
 http.setGlobalProxyFromEnv()();
 console.log('no proxy');
