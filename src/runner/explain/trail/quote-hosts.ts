@@ -116,7 +116,10 @@ function collectQuotes(
   { fromTick, tick: moment, toTick, told, isStuck }: Scene,
 ): { quotes: Quote[]; banner: Set<string> } {
   const servers = listServerHosts(run.scenario);
-  const restarts = listPeriods(run).filter((period) => isStop(period) && (period.to?.tick ?? 0) >= moment);
+  // A host says what it has missed when it starts again, or when its disk returns.
+  const restarts = listPeriods(run).filter(
+    (period) => (isStop(period) || period.condition === 'stalled') && (period.to?.tick ?? 0) >= moment,
+  );
   const starts = new Map(restarts.toReversed().map(({ hosts, to }) => [hosts[0], to?.tick]));
   const [kinds, banner] = [new Map<string, Quote>(), new Set<string>()];
   const kindCounts = new Map<string, number>();
@@ -203,12 +206,16 @@ export function quoteExchange(
     const texts = all
       .map(({ bytes, tick }) => ({ tick, text: readMessage(bytes) }))
       .filter(({ text }) => text);
-    const kinds = [...groupBy(texts, ({ text }) => maskVaryingWords(text)).values()];
-    const lasting = kinds.filter((kind) => kind.some(({ tick }) => tick >= middleTick));
-    const alike = findMax(lasting, (a, b) => a.length - b.length) ?? [];
-    return alike.length < MIN_REPEATS
-      ? []
-      : `${route} | ${formatQuote(alike.at(-1)?.text ?? '', alike.length)}`;
+    // A success must not hide a refusal, so each status of HTTP gets a line.
+    const byStatus = groupBy(texts, ({ text }) => /^[1-5]\d\d\b/.exec(text)?.[0]);
+    return [...byStatus.values()].flatMap((own) => {
+      const kinds = [...groupBy(own, ({ text }) => maskVaryingWords(text)).values()];
+      const lasting = kinds.filter((kind) => kind.some(({ tick }) => tick >= middleTick));
+      const alike = findMax(lasting, (a, b) => a.length - b.length) ?? [];
+      return alike.length < MIN_REPEATS
+        ? []
+        : `${route} | ${formatQuote(alike.at(-1)?.text ?? '', alike.length)}`;
+    });
   });
 }
 

@@ -125,6 +125,19 @@ test('a replacing rename without a sync says that the loss depends on the file s
   t.notRegex((await run(t, save(''), CRASH, 1)).faults.join(), /ext4/);
 });
 
+test('a refusal that repeats is quoted beside a more frequent success', (t) => {
+  const replies = [403, 200, 200, 403, 200, 200, 403, 200].map((status, index) => ({
+    ...{ kind: 'write', tick: 10 + index, connection: 'a', side: 'server' },
+    bytes: `HTTP/1.1 ${status} X\r\n\r\n`,
+  }));
+  const sockets = [{ kind: 'connect', connection: 'a', host: 1, server: 2 }, ...replies];
+  const run = { events: [{ kind: 'recovery-began', tick: 1 }], sockets, scenario: parse({}).build(1, {}) };
+  t.deepEqual(quoteExchange(run, 2), [
+    'db1 ← db2 | 403 (3 of this kind)',
+    'db1 ← db2 | 200 (5 of this kind)',
+  ]);
+});
+
 test('only messages of text that repeat are quoted, without the framing of HTTP', (t) => {
   const reply = 'HTTP/1.1 409 Conflict\r\nTransfer-Encoding: chunked\r\n\r\n';
   const turns = [1, 2, 3].flatMap((tick) =>
