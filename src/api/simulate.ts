@@ -77,7 +77,6 @@ const KNOWN_OPTIONS: Readonly<Record<keyof SimulateOptions, true>> = {
 };
 /** With swarm faults, the test starts at most this many ticks before a fault. */
 const MAX_LEAD_TICKS = 5;
-const UNSKIPPABLE: readonly string[] = ['clients', 'fully-simulated', 'exercised'];
 const DEFAULT_SEEDS = { from: 1, to: 100 };
 /** The largest allowed `end`. In practice the run ends earlier, when the test function returns. */
 const MAX_TICK = 100_000_000;
@@ -168,9 +167,7 @@ async function checkRun(
     await sweepScenario(toScenarioObject(scenario, options), { seeds, folder: options.folder }).catch(fail);
   }
   // A run in which a client never ended, or a call was not simulated, has not tested what it was meant to.
-  const open = judged?.rows.find(
-    ({ checker, met, vacuous }) => !met && !vacuous && UNSKIPPABLE.includes(checker),
-  );
+  const open = judged?.rows.find(({ met, vacuous }) => !met && !vacuous);
   if (open !== undefined) return fail(new Error(`${open.checker} is ${open.verdict}: ${open.seen}`));
   return judged?.rows.flatMap(({ checker, vacuous }) => (vacuous === true ? [] : [checker])) ?? [];
 }

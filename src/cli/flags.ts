@@ -65,7 +65,8 @@ export const snapshotFlag = {
 /** `command-line.ts` applies this flag too. */
 export const coverageFlag = switchFlag('report service code that never ran');
 
-export const lossFlag = textFlag('message loss rate for a .conf file, such as 0.1');
+export const allowLostKeysFlag = switchFlag('allow a .conf file with --loss or --set to lose keys');
+export const lossFlag = textFlag('message loss rate of a .conf file, such as 0.1');
 export const protocolFlag = textFlag('file with your own node implementation');
 export const setFlag = textFlag('change a setting of the store: NAME=VALUE');
 

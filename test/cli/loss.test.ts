@@ -57,7 +57,7 @@ test('a sweep names a seed that loses keys, its run says so, and explain tells h
   );
   t.regex(
     await run('read.conf --loss 0.3 --seed 16'),
-    /passed: .*; 12 of 100 keys are LOST, which this testcase does not judge\n.*lost keys .* explain /s,
+    /passed: .*; 12 of 100 keys are LOST, which this testcase allows\n.*lost keys .* explain /s,
   );
   t.regex(
     await run('explain out/read/16'),

@@ -3,17 +3,10 @@ import { broken, holds, vacuous } from '../verdict.ts';
 import type { TraceIndex } from './trace-index.ts';
 import type { Judgement } from './witness.ts';
 
-/**
- * Checks that no `always` assertion in the code under test failed. Vacuous if the run reached none.
- * @param advice follows the reason of a vacuous verdict
- */
-export function checkAlways(
-  { failedAssertions: [firstFailure], passedAssertions }: TraceIndex,
-  advice = '',
-): Judgement {
+/** Checks that no `always` assertion in the code under test failed. Vacuous if the run reached none. */
+export function checkAlways({ failedAssertions: [firstFailure], passedAssertions }: TraceIndex): Judgement {
   if (firstFailure === undefined) {
-    const verdict =
-      passedAssertions.size === 0 ? vacuous(`no node reached an assertion (\`always\`)${advice}`) : holds;
+    const verdict = passedAssertions.size === 0 ? vacuous('no node reached an assertion (`always`)') : holds;
     return { verdict, seen: `${formatCount(passedAssertions.size, 'assertion')}, and none failed` };
   }
   const { claim, place } = firstFailure.note;

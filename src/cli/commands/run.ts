@@ -2,6 +2,7 @@ import { applicationCommand } from '../../base/os/home.ts';
 import { badUsage } from '../../base/os/user-error.ts';
 import { DEFAULT_SEED } from '../../runner/open/parse/testcase.ts';
 import {
+  allowLostKeysFlag,
   DEFAULT_OUT,
   defineCommand,
   formatExamples,
@@ -31,6 +32,8 @@ export const runCommand = defineCommand({
       .option('protocol', protocolFlag)
       .option('loss', lossFlag)
       .option('set', setFlag)
+      // The first page must fit one screen. A run that loses keys names this flag, and so does the help of `sweep`.
+      .option('allow-lost-keys', { ...allowLostKeysFlag, hidden: true })
       .option('out', textFlagWithDefault('output folder for <testcase>/<seed>/', DEFAULT_OUT))
       .option('quiet', switchFlag('print failures only'))
       .option('trace', switchFlag('write each event to trace.ndjson'))
@@ -38,7 +41,20 @@ export const runCommand = defineCommand({
       .option('snapshot', snapshotFlag)
       .option('live', switchFlag('compare with real processes'))
       .epilogue(formatExamples(['testcases/read.conf', 'run one testcase, or all in a folder'])),
-  run: async ({ testcases = [], seed, loss, set, protocol, out, quiet, trace, report, live, color }) => {
+  run: async ({
+    testcases = [],
+    seed,
+    loss,
+    set,
+    protocol,
+    out,
+    quiet,
+    trace,
+    report,
+    live,
+    color,
+    allowLostKeys,
+  }) => {
     if (testcases.length === 0)
       throw badUsage(`missing argument: testcase files, or folders of them\n${formatFirstSteps()}`);
     const seedNumber = seed === undefined ? undefined : parseSeed(seed);
@@ -53,6 +69,7 @@ export const runCommand = defineCommand({
     return run({
       paths: testcases,
       ...parseVariation(loss, set, protocol),
+      allowLostKeys,
       seed: seedNumber,
       outFolder: out,
       quiet,

@@ -3,6 +3,7 @@ import { badUsage } from '../../base/os/user-error.ts';
 import { parseSeedRange } from '../../runner/search/sweep/bounds.ts';
 import {
   acceptedFlag,
+  allowLostKeysFlag,
   coverageFlag,
   DEFAULT_OUT,
   DEFAULT_RUN_TIMEOUT,
@@ -37,6 +38,7 @@ export const sweepCommand = defineCommand({
       .option('protocol', protocolFlag)
       .option('loss', lossFlag)
       .option('set', textFlag('compare values of a setting, nodes, loss or latency: NAME=VALUE,…'))
+      .option('allow-lost-keys', allowLostKeysFlag)
       .option(
         'queue',
         textFlag('Redis URL, such as redis://host:6379, to share the runs among worker machines'),
@@ -60,7 +62,7 @@ export const sweepCommand = defineCommand({
         formatExamples(
           ['sweep testcases --seeds 1..10000', 'run all testcases under many seeds'],
           [
-            'sweep testcases/read.conf --seeds 50 --set loss=0,0.1,0.3',
+            'sweep testcases/read.conf --seeds 50 --set loss=0,0.1,0.2',
             'print a table with a line for each value',
           ],
           ['sweep testcases/quorum --time 8h', 'run as many seeds as fit in eight hours'],

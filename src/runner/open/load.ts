@@ -6,7 +6,7 @@ import { must } from '../../base/lib/assert.ts';
 import { applicationCommand } from '../../base/os/home.ts';
 import { quotePath } from '../../base/os/quote.ts';
 import { readTestcaseText } from '../../base/os/read-text.ts';
-import { badInput } from '../../base/os/user-error.ts';
+import { badInput, badUsage } from '../../base/os/user-error.ts';
 import type { RoundChoice } from '../../sim/nemesis/plan/expand.ts';
 import type { Baseline } from '../../sim/scenario/baseline.ts';
 import type { LoadedCode, ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
@@ -69,8 +69,12 @@ export function loadTestcase(file: string, flags: Variation = {}): Testcase {
  */
 export function prepareTestcase(source: TestcaseText, inProcessProtocol?: ProtocolProgram): Testcase {
   const { file, text } = source;
-  if (source.protocol !== undefined) return prepareOwnNodeTestcase(source, source.protocol);
-  if (isVaried(source)) return prepareVariedTestcase(source);
+  if (source.allowLostKeys && isScenarioFile(file))
+    throw badUsage(
+      `${file}: --allow-lost-keys is for classic testcases, *.conf; in a scenario, add expect: { acknowledged-writes: unchecked }`,
+    );
+  if (source.protocol !== undefined) return withLossRule(prepareOwnNodeTestcase(source, source.protocol));
+  if (isVaried(source)) return withLossRule(prepareVariedTestcase(source));
   const kind = isScenarioFile(file) ? 'scenario' : 'classic';
   const { seed = DEFAULT_SEED, build, ...code } = readTestcase(text, file, readScenarioFile);
   const { protocol, services, command } = code;
@@ -112,6 +116,13 @@ export function prepareTestcase(source: TestcaseText, inProcessProtocol?: Protoc
   if (inProcessProtocol !== undefined) return addHostedCode(protocol, inProcessProtocol);
   const bundle = source.program ?? bundleProtocol(file, protocol);
   return addHostedCode(protocol, loadProgram(bundle, protocol), bundle);
+}
+
+/** A classic testcase may lose keys as it is written. With `--loss` or `--set`, the command line must allow that. */
+function withLossRule(testcase: Testcase): Testcase {
+  const { file, loss, set, allowLostKeys = false } = testcase;
+  if (isScenarioFile(file) || !isVaried({ loss, set })) return testcase;
+  return { ...testcase, build: (seed) => ({ ...testcase.build(seed), allowsLostKeys: allowLostKeys }) };
 }
 
 /**

@@ -1,9 +1,9 @@
 /** The `register` checker: tests the client history of each key against a consistency model. */
 
 import { formatCount } from '../../base/lib/words.ts';
-import type { Key } from '../../base/model/ids.ts';
+import { type Key, requestId } from '../../base/model/ids.ts';
 import type { Level, Operation } from '../../base/model/operation.ts';
-import type { SingleModel } from '../../check/consistency/check-model.ts';
+import type { ConsistencyModel, SingleModel } from '../../check/consistency/check-model.ts';
 import { CONSISTENCY_MODELS, checkModel, SINGLE_MODELS } from '../../check/consistency/check-model.ts';
 import { findConsistencyByKey } from '../../check/consistency/consistency-by-key.ts';
 import { outcomeCode } from '../../check/history/history.ts';
@@ -59,6 +59,7 @@ export function checkRegister(run: CheckerInput, eventsWithPages: Iterable<reado
 
 function checkHistory(run: CheckerInput): Judgement {
   if (run.wanted === 'promised') return checkByLevels(run);
+  if (run.isImplied) return checkAllowingExpiry(run, withoutFinalReads(run), ['linearizable']);
   const models = parseModels(run.wanted);
   if (models === undefined) return { verdict: undecided(`no model is called ${run.wanted}`), seen: '' };
   // `convergent` takes the last read of each client for final, but those of bursts and probes are never repeated.
@@ -67,6 +68,16 @@ function checkHistory(run: CheckerInput): Judgement {
       ? run.clients.filter(({ kind }, request) => kind !== 'read' || request < FIRST_PROBE_ID)
       : run.clients;
   return checkAllowingExpiry(run, history, models);
+}
+
+/** The final reads ask every host on purpose, also one that still lags. Other checkers judge them. */
+function withoutFinalReads({ clients, trace }: CheckerInput): ClientHistory {
+  const start = trace.recoveryBegan?.position;
+  if (start === undefined) return clients;
+  return clients.filter(
+    ({ kind }, request) =>
+      kind !== 'read' || (trace.requests.get(requestId(request))?.requested[0]?.position ?? 0) < start,
+  );
 }
 
 /** Checks each key against the guarantee of the weakest consistency level that was used on it. */
@@ -203,6 +214,16 @@ function findWeakestLevels(operations: readonly Operation[], defaultLevel: Level
 function getEffectiveLevel({ kind, level }: Operation, defaultLevel: Level): Level {
   const effectiveLevel = kind === 'cas' ? 'cas' : (level ?? defaultLevel);
   return effectiveLevel === 'cas' ? 'linearizable' : effectiveLevel;
+}
+
+/** Returns the strongest model below `linearizable` with which this run would pass, if the scenario named it. */
+export function findKeptModel(clientHistory: ClientHistory): ConsistencyModel | undefined {
+  const options = { budget: STRONGEST_MODEL_BUDGET, sessions: clientHistory.buildClientSessions() };
+  const history = clientHistory.history();
+  // `convergent` is left out: the checker `convergence` says more.
+  return CONSISTENCY_MODELS.slice(1, -1).find((name) =>
+    parseModels(name)?.every((model) => checkModel(history, model, options).kind === 'holds'),
+  );
 }
 
 /** Names the strongest model that every key satisfies. The weaker models cannot judge a key whose values repeat. */

@@ -39,6 +39,8 @@ export interface CommonResult extends Variation {
 
 /** The result of a classic testcase. */
 export interface ClassicResult extends CommonResult {
+  /** What the points leave open. */
+  readonly rows?: readonly JudgedRow[];
   readonly points: PointsTable;
 }
 
@@ -126,8 +128,17 @@ export function formatScenarioJson(
 }
 
 /** Returns the fields that identify a run and its verdict. */
-function getRunFields({ seed, loss, set, protocol, version, verdict, digest }: CommonResult): object {
-  return { seed, loss, set, protocol, version, verdict, digest: digest.toString() };
+function getRunFields({
+  seed,
+  loss,
+  set,
+  protocol,
+  allowLostKeys,
+  version,
+  verdict,
+  digest,
+}: CommonResult): object {
+  return { seed, loss, set, protocol, allowLostKeys, version, verdict, digest: digest.toString() };
 }
 
 function getPointsFields({ earned, total, rows }: PointsTable): object {

@@ -172,7 +172,7 @@ export function playSimulation(
  */
 export function endSimulation(simulation: Simulation<ServingNode>): void {
   const { requests } = simulation.world.hosting;
-  if (requests instanceof WorkloadRequests) requests.end(simulation.origin ?? Infinity);
+  if (requests instanceof WorkloadRequests) requests.end();
   const world = simulation.end();
   if (world.hosting instanceof ServiceHosting) world.hosting.checkSetUp();
   stopMaelstromPrograms(simulation);

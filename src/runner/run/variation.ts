@@ -11,14 +11,17 @@ export interface Variation {
   readonly set?: StatedValues | undefined;
   /** The file of an own node, from the working directory. */
   readonly protocol?: string | undefined;
+  /** `--allow-lost-keys`. It changes only the verdict. */
+  readonly allowLostKeys?: boolean | undefined;
 }
 
 /** Returns only the flags that are given. */
-export function getVariation({ loss, set, protocol }: Variation): Variation {
+export function getVariation({ loss, set, protocol, allowLostKeys }: Variation): Variation {
   return {
     ...(loss !== undefined && { loss }),
     ...(set !== undefined && { set }),
     ...(protocol !== undefined && { protocol }),
+    ...(allowLostKeys && { allowLostKeys }),
   };
 }
 
@@ -33,12 +36,13 @@ export function formatStatedValues(set: StatedValues = {}): readonly string[] {
 
 /** @param quote makes a value safe for a shell, if the arguments are to be printed */
 export function formatVariationFlags(
-  { loss, set = {}, protocol }: Variation,
+  { loss, set = {}, protocol, allowLostKeys }: Variation,
   quote: (value: string) => string = String,
 ): readonly string[] {
   return [
     ...(protocol === undefined ? [] : ['--protocol', quote(protocol)]),
     ...(loss === undefined ? [] : ['--loss', loss]),
     ...Object.entries(set).flatMap(([name, value]) => ['--set', `${name}=${quote(value)}`]),
+    ...(allowLostKeys ? ['--allow-lost-keys'] : []),
   ];
 }

@@ -144,6 +144,8 @@ const USUAL: readonly CatalogueEntry[] = [
   restartEachHost('kill', 'a host is killed'),
   forEachHost('partition', 'a host is cut off', cutEachHost, ['peers']),
   restartEachHost('crash', 'a host loses power'),
+  // The stall outlasts elections and leases, and then all that has waited for the disk goes on at once.
+  forEachHost('disk', 'a disk stalls', fault('disk', 'leaders', LONG, { form: 'transient' }), ['files']),
   {
     name: NEW_LEADERS,
     title: 'new leaders are cut off',
@@ -235,7 +237,7 @@ const LAST: readonly CatalogueEntry[] = [
 /** @param kinds those that the scenario lists. A kind without a usual row gets a plain one. */
 export function listCatalogue(kinds: readonly SwarmKind[]): readonly CatalogueEntry[] {
   const others = kinds
-    .filter((kind) => kind !== 'disk' && !USUAL.some(({ name }) => name === kind))
+    .filter((kind) => !USUAL.some(({ name }) => name === kind))
     .flatMap((kind) => [
       forEachHost(kind, `the fault ${kind}`, fault(kind, 'each', LONG)),
       ...(kind === 'eio' ? [EIO_ALL] : []),

@@ -9,6 +9,11 @@ export interface Expectation {
    * `availability` a minimum fraction, and for `staleness` a bound such as `at most 100 ticks`.
    */
   readonly wanted: string;
+  /**
+   * Set if only a workload on services implies it. Such a `register` leaves out the final reads, and beside those
+   * such a check may have nothing to judge. No file has it.
+   */
+  readonly isImplied?: true;
 }
 
 /** All checkers by their names in scenario files, with what each verifies, for help and docs. */
@@ -87,7 +92,7 @@ export const CHECKER_NAMES = Object.keys(CHECKER_MEANINGS) as readonly CheckerNa
 /** The checkers that judge the final reads. They run in every scenario that has a time for recovery. */
 export const RECOVERY_CHECKERS: readonly CheckerName[] = ['acknowledged-writes', 'convergence', 'recovery'];
 
-/** As the expectation of `no-panic` or one of the `RECOVERY_CHECKERS`: the system does not promise this. */
+/** As the expectation of `register`, `no-panic` or one of the `RECOVERY_CHECKERS`: the system does not promise this. */
 export const UNCHECKED = 'unchecked';
 
 /** Checkers that also work for custom protocols. They need only client histories and the events that nodes report. */

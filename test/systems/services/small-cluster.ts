@@ -80,7 +80,15 @@ timeFrom: ready
 workload: { adapter: client.js, once: 2/3, every: 200, timeout: 500 }
 heal: 2000
 recovery: 12000
-${rest}`;
+${allowStaleReads(rest)}`;
+}
+
+/** The followers of this store lag. */
+export function allowStaleReads(rest: string): string {
+  if (rest.includes('register:')) return rest;
+  return rest.includes('expect: {')
+    ? rest.replace('expect: {', '$& register: unchecked,')
+    : `${rest}\nexpect: { register: unchecked }`;
 }
 
 export function loadCluster(t: ExecutionContext, text: string, files = {}) {

@@ -134,7 +134,8 @@ test('a workload waits for a service that is slow to listen', async (t) => {
 
 test('operations that are left when the target stays down are reported', async (t) => {
   const scenario = `services: { ${STORE} }\nworkload: { clients: 1, operations: 50 }\nfaults: [{ at: 500, crash: store1 }]`;
-  const { log } = await runProject(t, `${scenario}\n${LINEARIZABLE}`, FILES);
+  t.is((await runProject(t, `${scenario}\n${LINEARIZABLE}`, FILES)).met, 'undecided');
+  const { log } = await runProject(t, `${scenario}\nexpect: { acknowledged-writes: unchecked }`, FILES);
   t.regex(log.at(-1) ?? '', /the workload has not sent 3\d of its operations/);
 });
 

@@ -48,8 +48,8 @@ export const NO_WORKLOAD = 'workload: TODO\n';
 
 export const ROUNDS = `# Each round is a fault and a recovery. At the end, all keys are read back.
 swarm: { rounds: 6 }
-# If the store promises that no read is stale, add:
-# expect: { register: linearizable }
+# Reads must be linearizable. If the store promises less, name its model, or add:
+# expect: { register: unchecked }
 `;
 
 export const ROUNDS_IN_MEMORY = ROUNDS.replace(

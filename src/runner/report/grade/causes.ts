@@ -136,14 +136,16 @@ export function describeUnseen({ unseen }: StoreTable): readonly string[] {
   return unseen.map(describeEarlier);
 }
 
-export function describeEarlier({ summary, runs, savedRun, retestPasses }: EarlierSummary): string {
+export function describeEarlier({ summary, runs, savedRun, retestPasses, gap }: EarlierSummary): string {
   const reason = savedRun && 'reason' in savedRun ? ` (${savedRun.reason})` : '';
   const doubt =
-    savedRun?.verdict === 'passed' && runs === 0 ? ', but the rows still have to confirm the fix' : '';
+    savedRun?.verdict === 'passed' && runs === 0 && !gap
+      ? ', but the rows still have to confirm the fix'
+      : '';
   const retest = retestPasses ? " with its saved baseline, but passes with today's" : '';
   const search = runs > 0 && `not seen in ${formatCount(runs, 'run')}`;
   const results = [savedRun && SAVED_RUN_TEXTS[savedRun.verdict] + reason + doubt + retest, search].filter(
     Boolean,
   );
-  return `${results.join('; ') || 'could not be checked'}: ${summary}`;
+  return `${results.join('; ') || 'could not be checked'}: ${summary}${gap ? `. The fix is not confirmed: ${gap}` : ''}`;
 }

@@ -17,8 +17,9 @@ import type { Recording } from '../../explain/recording.ts';
 import { chooseHistoryModel } from '../../run/client-history.ts';
 import { FREQUENT_EVENTS } from '../../run/event-kinds.ts';
 import { Judge, type JudgedRun } from '../../run/judge.ts';
+import { judgeClassic } from '../../run/judge-facts.ts';
 import { simulate } from '../../run/simulate.ts';
-import { getPointsVerdict, getScenarioVerdict } from '../../run/verdict.ts';
+import { getScenarioVerdict } from '../../run/verdict.ts';
 import { EventLogWriter, recodeMessages } from './event-log-writer.ts';
 import { listOperations } from './list-operations.ts';
 import type { Playback, RingPlan, RunOutcome, WorldEvent } from './playback.ts';
@@ -160,7 +161,7 @@ class RunCollector {
       messages: this.#messageCount,
       facts: judged.facts,
       points,
-      verdict: isClassic ? getPointsVerdict(points, judged.facts) : getScenarioVerdict(judged, points),
+      verdict: getScenarioVerdict(isClassic ? judgeClassic(scenario, judged.facts) : judged, points),
       digest,
       events: this.#log.length,
       hosts: hosts.length,

@@ -4,7 +4,6 @@ import { FIRST_SWARM_ACT_NUMBER } from '../../../sim/scenario/expand/expansion.t
 import { UNCHECKED } from '../../../sim/scenario/expectation.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { adviseDeletes, listTargetHosts, omitsDeletes } from '../../../sim/scenario/scenario.ts';
-import { isAtomicKind } from '../../../sim/scenario/workload.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
 import type { Coverage } from '../../run/recovery/coverage.ts';
 import { hadFault, listIdleActions } from '../../run/recovery/coverage.ts';
@@ -64,9 +63,7 @@ export function formatLabeled(label: string, text: string): readonly string[] {
 
 /** Returns one line with what the pass of a cluster leaves open. */
 export function listGaps(scenario: Scenario, tested: Coverage | undefined): readonly string[] {
-  const { recoveryTicks, workload, expectations, baseline } = scenario;
-  const checksReads =
-    isAtomicKind(workload?.kind) || expectations.some(({ checker }) => checker === 'register');
+  const { recoveryTicks, expectations, baseline } = scenario;
   const { reading = Infinity, denying = 0 } = baseline?.norm ?? {};
   const gaps = [
     ...USUAL_FAULTS.filter((name) => !hadFault(tested, name)).map((name) => `${name}s`),
@@ -77,7 +74,6 @@ export function listGaps(scenario: Scenario, tested: Coverage | undefined): read
       ? ['the copies on hosts that refuse reads']
       : []),
     ...(omitsDeletes(scenario) ? [`deletes${adviseDeletes(scenario)}`] : []),
-    ...(checksReads ? [] : ['stale reads (add expect: { register: linearizable })']),
   ];
   return recoveryTicks === undefined || gaps.length === 0 ? [] : [`not tested: ${joinWithAnd(gaps)}`];
 }

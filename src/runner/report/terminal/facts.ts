@@ -27,11 +27,11 @@ export function formatVerdictWithFacts(
   if (facts === undefined) return [verdictLine];
   const [violation] = facts.violations;
   const loss = formatLostKeys(facts);
-  const isLossIgnored =
+  const isLossAllowed =
     verdict === 'holds' && !rows.some(({ checker, witness }) => witness || checker === 'acknowledged-writes');
   const qualifiers = [
     violation && `impossible state: ${violation.kind}`,
-    loss && `${paint.bad(loss)}${isLossIgnored ? ', which this testcase does not judge' : ''}`,
+    loss && `${paint.bad(loss)}${isLossAllowed ? ', which this testcase allows' : ''}`,
   ];
   return [
     ...(violation === undefined ? [] : [...formatViolations(facts, paint), '']),

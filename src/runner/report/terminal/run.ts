@@ -6,6 +6,7 @@ import { formatVerdictWithFacts } from './facts.ts';
 import { getVerdictPaint, type Paint, paintVerdict } from './paint.ts';
 import { formatPointsTable, formatTotal } from './points.ts';
 import { type Cell, formatLabeledRows, formatTable, INDENT_CELL, type LabeledRow } from './table.ts';
+import { formatWitnesses } from './verdicts.ts';
 
 /** Where a run's output was written, and how to reproduce it. */
 export interface RunFiles {
@@ -38,6 +39,7 @@ export function formatClassicResult(
   return [
     '',
     ...formatPointsTable(result.points, paint),
+    ...formatWitnesses(result.rows ?? [], paint),
     '',
     ...formatVerdictWithFacts(`  ${formatVerdict(result, paint)}`, result, paint),
     ...formatRunFooter(result, formatFiles(folder, logs), command, paint),

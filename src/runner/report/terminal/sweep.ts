@@ -205,7 +205,7 @@ function formatCommonestGroup(report: SweptTestcaseReport, paint: Paint): readon
   ];
 }
 
-/** Runs may pass although they lose keys or split. */
+/** A testcase may allow runs to lose keys or split. */
 function formatLosses(report: SweptTestcaseReport): readonly string[] {
   const { testcase, runs, commandFor } = report;
   const format = (what: string, count?: number, seed?: number): readonly string[] =>
@@ -241,7 +241,7 @@ function formatVerdict(
   const runsText = `${affectedCount === 0 ? '' : `${affectedCount} of `}${formatCount(runCount, 'run')}`;
   const text = `${verdict === 'crashed' ? verdict : VERDICT_NAMES[verdict]}: ${runsText}${remaining}${ending}`;
   const lossCount = testcases.reduce((sum, { runsWithLostKeys = 0 }) => sum + runsWithLostKeys, 0);
-  const loss = `; keys are LOST in ${lossCount} of them, which the testcase does not count as a failure`;
+  const loss = `; keys are LOST in ${lossCount} of them, which the testcase allows`;
   if (verdict === 'holds') return paint.good(text) + (lossCount > 0 ? loss : '');
   if (verdict === 'crashed')
     return paint.bad(`${text}; a crash is a bug in Orrery, so keep the testcase and the seed`);

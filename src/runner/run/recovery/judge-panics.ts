@@ -4,13 +4,14 @@ import type { Harm } from '../../../check/recovery/panics.ts';
 import { checkNoPanic } from '../../../check/recovery/panics.ts';
 import type { Panic, TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { Judgement } from '../../../check/trace/witness.ts';
+import { isChecked } from '../../../sim/scenario/promises.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { findServer } from '../../../sim/trace/event.ts';
 import { type FaultPeriod, listFaultPeriods } from '../../../sim/trace/fault-periods.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import { createWording } from '../create-wording.ts';
 import { describeProcess, formatFingerprint } from '../failure-identity.ts';
-import { isChecked, listAccesses } from './judge-recovery.ts';
+import { listAccesses } from './judge-recovery.ts';
 
 /** A server may take this long to notice the effect of a fault and to shut down. */
 const REACTION_TICKS = 5000;

@@ -8,6 +8,7 @@ import { undecided } from '../../../check/verdict.ts';
 import { DEFAULT_RECOVERY_TICKS } from '../../../sim/scenario/rounds/failover.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { findSecondCommand } from '../../../sim/scenario/shell-syntax.ts';
+import { groupStateHosts } from '../../../sim/scenario/state-groups.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import { createWording } from '../create-wording.ts';
 
@@ -16,10 +17,9 @@ export function groupStates(
   { hosts }: Scenario,
   states: readonly HostState[],
 ): ReadonlyMap<string, readonly HostState[]> {
-  const getService = ({ event }: HostState): string | undefined =>
-    hosts[hostNumber(event.node, hosts.length) - 1]?.process?.service;
-  const services = hosts.flatMap(({ process }) => (process?.state === undefined ? [] : process.service));
-  return new Map(services.map((service) => [service, states.filter((one) => getService(one) === service)]));
+  const listOwn = (numbers: readonly number[]): readonly HostState[] =>
+    states.filter(({ event }) => numbers.includes(hostNumber(event.node, hosts.length)));
+  return new Map([...groupStateHosts(hosts)].map(([service, numbers]) => [service, listOwn(numbers)]));
 }
 
 export function addStates(reads: Judgement, { trace, began }: RecoveredRun, scenario: Scenario): Judgement {

@@ -10,6 +10,7 @@ import { undecided, vacuous } from '../../../check/verdict.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { isSentAsPut } from '../../../sim/scenario/scenario.ts';
 import { isAtomicKind, listWrites } from '../../../sim/scenario/workload.ts';
+import type { RareEvent } from '../../../sim/trace/event.ts';
 import { collectCalls } from '../judge-calls.ts';
 import { listAccesses } from './judge-recovery.ts';
 
@@ -32,24 +33,55 @@ export function judgeLoad(trace: TraceIndex, scenario: Scenario): Judgement {
   return hopeless === undefined ? judgement : fail(hopeless.reason);
 }
 
-/** Returns the functions of the workload, such as `cas`, that it needs and that have never succeeded. */
+/** One operation of the workload. `name` is its function, such as `cas`. */
+interface Use extends Pick<Access, 'outcome' | 'isDeclined'> {
+  readonly name: string;
+  readonly event: RareEvent;
+}
+
+export interface IdleFunction {
+  readonly name: string;
+  readonly attempts: number;
+  readonly reason: string;
+}
+
+function listUses(trace: TraceIndex, scenario: Scenario, accesses: readonly Access[]): readonly Use[] {
+  return isAtomicKind(scenario.workload?.kind)
+    ? collectCalls(trace, scenario).map(({ request, outcome, events }) => ({
+        name: `${request['type']}`,
+        event: events.called.event,
+        outcome,
+        isDeclined: outcome === 'failed',
+      }))
+    : accesses.map(({ call: { event }, outcome, isDeclined = false }) => ({
+        name: event.kind === 'requested' ? event.operation.kind : '',
+        event,
+        outcome,
+        isDeclined,
+      }));
+}
+
+/** Returns the functions that a failure needs: those of its witness, or else all that have succeeded in its run. */
+export function listNeededFunctions(
+  trace: TraceIndex,
+  scenario: Scenario,
+  witness: readonly RareEvent[],
+): readonly string[] {
+  const uses = listUses(trace, scenario, listAccesses(trace, scenario)).filter(
+    ({ outcome }) => outcome === 'ok',
+  );
+  const shown = uses.filter(({ event }) => witness.includes(event));
+  return [...new Set((shown.length > 0 ? shown : uses).map(({ name }) => name))];
+}
+
+/** Returns the functions that the workload should use, and that have never succeeded. */
 export function listIdleFunctions(
   trace: TraceIndex,
   scenario: Scenario,
   accesses: readonly Access[] = listAccesses(trace, scenario),
-): readonly { readonly attempts: number; readonly reason: string }[] {
+): readonly IdleFunction[] {
   const plan = must(scenario.workload, 'a workload');
-  const uses = isAtomicKind(plan.kind)
-    ? collectCalls(trace, scenario).map(({ request, outcome }) => ({
-        name: `${request['type']}`,
-        outcome,
-        isDeclined: outcome === 'failed',
-      }))
-    : accesses.map(({ call: { event }, outcome, isDeclined }) => ({
-        name: event.kind === 'requested' ? event.operation.kind : '',
-        outcome,
-        isDeclined,
-      }));
+  const uses = listUses(trace, scenario, accesses);
   const hasWrites = !isAtomicKind(plan.kind) && plan.reads.numerator < plan.reads.denominator;
   const needed = hasWrites
     ? listWrites(plan.kind).map((kind) => (isSentAsPut(scenario, kind) ? 'put' : kind))
@@ -66,6 +98,8 @@ export function listIdleFunctions(
       own.length === 0
         ? `the workload sent no ${name}`
         : `no ${name} succeeded in ${formatCount(own.length, 'attempt')}`;
-    return [{ attempts: own.length, reason: error === undefined ? reason : `${reason}; last: ${error}` }];
+    return [
+      { name, attempts: own.length, reason: error === undefined ? reason : `${reason}; last: ${error}` },
+    ];
   });
 }

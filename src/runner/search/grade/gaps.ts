@@ -7,12 +7,13 @@ import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
 import { readFaultChange } from '../../../sim/trace/fault-periods.ts';
 import { listAccesses } from '../../run/recovery/judge-recovery.ts';
+import { type IdleFunction, listIdleFunctions } from '../../run/recovery/judge-workload.ts';
 import type { Tally } from '../../run/tally.ts';
 import type { Situation } from './situations.ts';
 
 export interface Gap {
   /** `undecided` and `evidence` are about the checks of the run. The others are about what it was to bring about. */
-  readonly kind: 'undecided' | 'evidence' | 'fault' | 'action' | 'crash-point';
+  readonly kind: 'undecided' | 'evidence' | 'fault' | 'action' | 'crash-point' | 'function';
   /** Tells it from other gaps in `findings.json`. */
   readonly id: string;
   readonly reason: string;
@@ -29,6 +30,7 @@ export interface FaultFacts {
   readonly hasPreemption: boolean;
   readonly hasWithholding: boolean;
   readonly hasFaultyDisk: boolean;
+  readonly idleFunctions: readonly IdleFunction[];
 }
 
 export interface TestedRun extends Tally {
@@ -91,8 +93,10 @@ export function listGaps(
   }
 
   if (writesReadBack === 0) add('evidence', 'writes', 'no write could be read back');
-  for (const checker of idle)
-    if (matters(checker)) add('evidence', checker, `the checker ${checker} had nothing to check`);
+  for (const checker of idle.filter(matters))
+    if (checker === 'workload' && facts.idleFunctions?.length)
+      for (const { name, reason } of facts.idleFunctions) add('function', name, reason);
+    else add('evidence', checker, `the checker ${checker} had nothing to check`);
   return gaps;
 }
 
@@ -123,5 +127,6 @@ export function collectFaultFacts(
     hasPreemption: acts.some(({ kind }) => kind === 'preempt'),
     hasWithholding: acts.some(({ kind }) => kind === 'withhold'),
     hasFaultyDisk: events.some((event) => event.kind === 'disk-changed' && `${event.fault}` in DISK_GAPS),
+    idleFunctions: listIdleFunctions(trace, scenario),
   };
 }

@@ -2,10 +2,10 @@
 
 import { BUSY, BUSY_KILL, NO_FAULT } from '../../../sim/nemesis/catalogue.ts';
 import type { RoundChoice } from '../../../sim/nemesis/plan/expand.ts';
-import type { Expectation } from '../../../sim/scenario/expectation.ts';
+import { type Expectation, UNCHECKED } from '../../../sim/scenario/expectation.ts';
 import type { RoundLimits } from '../../../sim/scenario/rounds/limits.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { findPromise, getReadChecker, listModels } from './checks.ts';
+import { expectModel, findPromise, getReadChecker, listModels } from './checks.ts';
 import type { Row } from './row.ts';
 import { OWN_ROUNDS, type Situation } from './situations.ts';
 
@@ -36,11 +36,7 @@ export function chooseSurvived(
     [...new Set(list(getNames, single))].filter((name) => !list(getNames, failed).includes(name));
   // The other kinds of a row only show the effect of the first.
   const survived = keep(({ kinds }) => kinds.slice(0, 1));
-  // A stalled disk has no row of its own, and does harm only together with a power failure.
-  const hasStall = promised.includes('disk') && (survived.includes('crash') || !promised.includes('crash'));
-  const kinds = [...new Set([...survived, ...(hasStall ? (['disk'] as const) : [])])].filter(
-    (kind) => promised.includes(kind) || (scope === 'all' && kind !== 'lost'),
-  );
+  const kinds = survived.filter((kind) => promised.includes(kind) || (scope === 'all' && kind !== 'lost'));
   const actions = keep((choice) => choice.actions);
   const isQuiet = hasFailed(BUSY) || (kinds.includes('kill') && hasFailed(BUSY_KILL));
   return rows[0]?.isSurvived && kinds.length + actions.length > 0
@@ -94,7 +90,7 @@ export function listDropped(
 }
 
 /**
- * Returns the expectations that these rows have met. A few runs meet a weak model by chance, so only a promise names one.
+ * Returns the expectations that these rows have met. If the reads have broken their promise, it is the strongest model that they have kept.
  * @param scope whether the strongest model may stand in for a promise
  */
 export function chooseExpectations(
@@ -105,15 +101,17 @@ export function chooseExpectations(
   const checker = getReadChecker(scenario);
   const [strongest, ...weaker] = listModels(scenario);
   const promise = findPromise(scenario, checker);
-  const first = scope === 'all' || checker !== 'register' ? [promise, strongest] : [promise];
   // The checker of transactions always runs, so it needs some level.
-  const wanted = [...first, ...(checker === 'register' ? [] : weaker)].find(
+  const needsModel = promise !== undefined || checker !== 'register';
+  const candidates = needsModel ? [promise, strongest, ...weaker] : scope === 'all' ? [strongest] : [];
+  const wanted = candidates.find(
     (model) => model !== undefined && rows.every((row) => row.models.includes(model)),
   );
   const others = scenario.expectations.filter(
     (named) => named.checker !== checker && named.wanted !== 'broken',
   );
-  return wanted === undefined ? others : [...others, { checker, wanted }];
+  if (wanted !== undefined) return [...others, expectModel(scenario, wanted)];
+  return checker === 'register' ? [...others, { checker, wanted: UNCHECKED }] : others;
 }
 
 /** Returns the rows that have had no faults or actions beyond these, and that the store has survived. */

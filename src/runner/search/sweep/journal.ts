@@ -11,7 +11,7 @@ export interface JournalHeader {
   readonly journal: 1;
   /** A hash of the program's bundle. */
   readonly program: string;
-  readonly testcases: readonly Pick<TestcaseText, 'file' | 'text' | 'loss' | 'set'>[];
+  readonly testcases: readonly Pick<TestcaseText, 'file' | 'text' | 'loss' | 'set' | 'allowLostKeys'>[];
   /** As in `process.arch`. It is set only if the sweep runs real programs, whose runs depend on it. */
   readonly processor?: string;
   readonly seeds: SeedRange;

@@ -23,6 +23,7 @@ import { createWording } from '../../run/create-wording.ts';
 import { formatFingerprint } from '../../run/failure-identity.ts';
 import { withoutIdleRows } from '../../run/idle-rows.ts';
 import type { JudgedRow } from '../../run/judge.ts';
+import { listUnjudgedLoss } from '../../run/judge-facts.ts';
 import { gradeRun } from '../../run/judge-run.ts';
 import { listIdleActions } from '../../run/recovery/coverage.ts';
 import { runsServices } from '../../run/scenario-kind.ts';
@@ -92,9 +93,14 @@ function runClassic(scenario: Scenario): SeedOutcome {
   const { points, digest, facts } = gradeRun(scenario);
   const { rows, gradable } = must(points, 'points of a classic testcase');
   const failures = [...rows.filter(isMissed).map(identifyPointsRow), ...identifyViolations(facts)];
+  const reasons = listUnjudgedLoss(scenario, facts).map(
+    (row) => [formatKey(identifyRow(scenario, row, undefined).identity), row.seen] as const,
+  );
+  const isOpen = failures.length === 0 && reasons.length > 0;
   return {
     verdict: failures.length === 0 ? 'passed' : 'broken',
     failures,
+    ...(isOpen && { verdict: 'undecided', failures: reasons.map(([key]) => key), reasons }),
     // If no points at all could be graded, every criterion was vacuous.
     vacuous: gradable === 0 ? rows.map(identifyPointsRow) : [],
     digest,

@@ -151,6 +151,8 @@ export class Reruns {
     const wasOpen = listRows(this.run).flatMap(({ checker, verdict }) =>
       verdict === 'holds' ? [] : checker,
     );
+    // A lost write hides the failure of an implied `register`, which may have other causes too.
+    if (!listRows(this.run).some(({ checker }) => checker === 'register')) wasOpen.push('register');
     const isCured =
       this.#holds(rerun) &&
       rows.every(({ checker, verdict }) => verdict !== 'broken' || wasOpen.includes(checker));

@@ -5,7 +5,7 @@ import { joinWithAnd } from '../../../base/lib/words.ts';
 import { testsCluster } from '../expand/baseline.ts';
 import { planStartup } from '../expand/services.ts';
 import { planWorkload } from '../expand/workload.ts';
-import { RECOVERY_CHECKERS } from '../expectation.ts';
+import { RECOVERY_CHECKERS, UNCHECKED } from '../expectation.ts';
 import { describeCluster, listRoundKinds } from '../rounds/cluster.ts';
 import { listApis } from '../store-api.ts';
 import { findAtomicWorkload, isAtomicKind, listWrites } from '../workload.ts';
@@ -32,10 +32,10 @@ export function checkRecovery(file: ScenarioFile, reportError: ReportError): voi
 
   if (workload?.finalReads === false && (recovery ?? swarm?.rounds) !== undefined)
     reportError(['workload', 'finalReads'], 'rounds and recovery need final reads', 'finalReads: true');
-  for (const { checker } of file.expect) {
+  for (const { checker, wanted } of file.expect) {
     // The built-in store has the other two checkers without final reads too.
     const needsReads = checker === 'recovery' || (services && RECOVERY_CHECKERS.includes(checker));
-    if (needsReads && !hasFinalReads(file))
+    if (needsReads && wanted !== UNCHECKED && !hasFinalReads(file))
       reportError(['expect', checker], `${checker} needs final reads`, 'a workload with finalReads: true');
   }
 

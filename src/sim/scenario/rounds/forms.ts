@@ -92,7 +92,11 @@ export function drawEntries(fault: PlacedFault, limits: Limits, random: SwarmRan
         until,
         disk: { host: victims, [kind === 'disk' ? 'stall' : kind]: true },
       };
-      if (kind === 'full' || (kind === 'eio' && form) || !limits.kinds.includes('crash')) return [entry];
+      const isTransient =
+        kind === 'disk'
+          ? form === 'transient' || (!form && random.coin('transient'))
+          : kind === 'full' || form;
+      if (isTransient || !limits.kinds.includes('crash')) return [entry];
       // A stalled or failing disk widens the gap between an early acknowledgement and its sync, and the power fails in that gap.
       const crashes = draw({ kind: 'crash', loses: 'some', at: until - Math.ceil((until - at) / 4) });
       return [

@@ -14,6 +14,7 @@ import type { RareEvent } from '../../../sim/trace/event.ts';
 import { type Host, isRunning } from '../../../sim/world/host.ts';
 import type { World } from '../../../sim/world/world.ts';
 import type { KernelNode } from '../kernel-node.ts';
+import { noteMissedFault } from '../missed-fault.ts';
 import { ValueHolds } from './value-holds.ts';
 
 export class BusyMachine {
@@ -76,7 +77,7 @@ export class BusyMachine {
     this.#awaited.add(nodeId);
     this.#queue.schedule(Math.max(1, this.#endTick - this.#queue.now - 1), () => {
       if (this.#awaited.delete(nodeId) && isRunning(host))
-        this.#world.callNode(host, (node) => node.record({ kind: 'warned', text }));
+        this.#world.callNode(host, (node) => node.record(noteMissedFault(this.#scenario, text)));
     });
   }
 

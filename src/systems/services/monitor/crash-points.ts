@@ -2,6 +2,7 @@
  * Carries out the acts `crash-at`, and reports crash points to the observer. An act sets no timer and records nothing
  * until a host reaches its point, so a run is the same without the acts that never fire.
  */
+
 import type { FileStep, ProcessPoints } from '../../../sim/kernel/crash-points.ts';
 import type { Kernel } from '../../../sim/kernel/kernel.ts';
 import type { KernelProcess } from '../../../sim/kernel/process.ts';
@@ -9,6 +10,7 @@ import type { CrashAtAct } from '../../../sim/scenario/act.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { ProcessPlan } from '../../../sim/scenario/services.ts';
 import { TEARABLE_WRITE } from '../../../sim/trace/crash-form.ts';
+import { noteMissedFault } from '../missed-fault.ts';
 import type { MonitoredHosts } from './hosts.ts';
 import { PointNames } from './point-names.ts';
 
@@ -129,7 +131,7 @@ export class CrashPoints {
     this.lastEndTick = Math.min(this.lastEndTick, this.#hosts.now);
   }
 
-  warnOfUnreached(): void {
+  reportUnreached(scenario: Scenario): void {
     const { recorder, world } = this.#hosts;
     const quote = (point: string): string => `\`${point}\``;
     for (const [{ effect, at, points }, passed] of this.#unreached) {
@@ -143,7 +145,7 @@ export class CrashPoints {
         kind: 'noted',
         tick: world.now,
         node: world.host(1).nodeId,
-        note: { kind: 'warned', text },
+        note: noteMissedFault(scenario, text),
       });
     }
   }

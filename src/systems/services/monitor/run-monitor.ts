@@ -145,7 +145,7 @@ export class RunMonitor implements Monitor, Supervisor {
     if (this.#origin === Infinity) return;
     if (this.#options.stopTick === undefined) {
       this.#faults.end();
-      this.crashPoints.warnOfUnreached();
+      this.crashPoints.reportUnreached(this.#scenario);
     }
     this.#judge?.end(this.#hasSeenWork);
   }

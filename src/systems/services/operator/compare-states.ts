@@ -8,6 +8,7 @@ import type { Script } from '../../../base/lib/script.ts';
 import { mapTogether, sleep } from '../../../base/lib/script.ts';
 import type { Members } from '../../../sim/clients/members.ts';
 import type { ServiceHost } from '../../../sim/scenario/services.ts';
+import { groupStateHosts } from '../../../sim/scenario/state-groups.ts';
 import type { StateNote } from '../../../sim/trace/kinds.ts';
 import { decodeUtf8 } from '../../../sim/traffic/values.ts';
 import { isRunning } from '../../../sim/world/host.ts';
@@ -37,10 +38,12 @@ export function* compareStates(
 ): Script<ReadonlyMap<number, StateNote>> {
   const { world, requests, maxWaitTicks } = place;
   const deadline = world.now + maxWaitTicks;
+  const groups = [...groupStateHosts(plans)];
   let [earlier, samples]: (readonly Sample[])[] = [];
   for (let pauseTicks = FIRST_PAUSE_TICKS; ; pauseTicks = Math.min(MAX_PAUSE_TICKS, 2 * pauseTicks)) {
     const asked = world.hosts.flatMap((host) => {
-      const { state, service = '' } = plans[host.number - 1]?.process ?? {};
+      const { state } = plans[host.number - 1]?.process ?? {};
+      const [service = ''] = groups.find(([, numbers]) => numbers.includes(host.number)) ?? [];
       const isAsked = members.get(host.number) === 'member' && isRunning(host) && host.node?.isUp;
       return isAsked && state !== undefined ? [{ host: host.number, service, state }] : [];
     });

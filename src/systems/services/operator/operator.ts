@@ -11,7 +11,7 @@ import {
   LEAVE,
 } from '../../../sim/scenario/actions.ts';
 import type { HostNames } from '../../../sim/scenario/addresses.ts';
-import { UNCHECKED } from '../../../sim/scenario/expectation.ts';
+import { isUnchecked } from '../../../sim/scenario/promises.ts';
 import { DEFAULT_RECOVERY_TICKS } from '../../../sim/scenario/rounds/failover.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { ActionPlan } from '../../../sim/scenario/services.ts';
@@ -213,10 +213,7 @@ export class Operator {
   *#awaitService({ host, plan }: Job): Script<Failure> {
     if (plan.careful === false) return undefined;
     const failure = yield* poll(this.#place, () => this.#checkService());
-    const isExcused = this.#scenario.expectations.some(
-      ({ checker, wanted }) => checker === 'recovery' && wanted === UNCHECKED,
-    );
-    if (failure !== undefined && !isExcused) {
+    if (failure !== undefined && !isUnchecked(this.#scenario, 'recovery')) {
       const text = `the operator gave up after ${this.#place.maxWaitTicks} ms without a fault, since ${failure}; raise recovery if the cluster may take longer`;
       this.#recordNote(host, { kind: 'untested', text });
     }

@@ -1,28 +1,79 @@
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { OperationResult } from '../../../base/model/operation.ts';
+import { UNCHECKED } from '../../../sim/scenario/expectation.ts';
+import { allowsLoss, formatExpect } from '../../../sim/scenario/promises.ts';
+import { listPossibleTargets, type Scenario } from '../../../sim/scenario/scenario.ts';
+import type { RareEvent } from '../../../sim/trace/event.ts';
+import { readFaultChange } from '../../../sim/trace/fault-periods.ts';
+import type { CommonNote } from '../../../sim/trace/kinds.ts';
+import { hostNumber } from '../../../sim/world/node-ids.ts';
 
-/** The state of a workload when its run ends. The ticks count from the scenario's origin. */
-interface WorkloadEnd {
-  readonly tick: number;
-  readonly lastSuccessTick: number;
-  readonly unsentCount: number;
-  readonly hasListener: boolean;
-  readonly hasFinalReads: boolean;
+/** Follows whether a read that was sent after the last fault has succeeded. */
+export class ReadsAfterFaults {
+  readonly #scenario: Scenario;
+  /** When each read in flight was sent, by its request. */
+  readonly #sentTicks = new Map<number, number>();
+  #lastReadTick = -1;
+  #lastFaultTick = -1;
+
+  constructor(scenario: Scenario) {
+    this.#scenario = scenario;
+  }
+
+  /** False if there was no fault. */
+  get isUnread(): boolean {
+    return this.#lastReadTick < this.#lastFaultTick;
+  }
+
+  add(event: RareEvent): void {
+    if (this.#beginsFault(event)) this.#lastFaultTick = event.tick;
+    if (event.kind === 'requested' && event.operation.kind === 'read')
+      this.#sentTicks.set(event.request, event.tick);
+    if (event.kind !== 'replied' && event.kind !== 'gave-up') return;
+    if (event.kind === 'replied' && hasRead(event.outcome))
+      this.addSuccess(this.#sentTicks.get(event.request) ?? -1);
+    this.#sentTicks.delete(event.request);
+  }
+
+  /** In a workload of calls, such as transactions, any call counts as a read. */
+  addSuccess(sentTick: number): void {
+    this.#lastReadTick = Math.max(this.#lastReadTick, sentTick);
+  }
+
+  /** A process that ends by itself counts only on a target, since jobs do so all the time. */
+  #beginsFault(event: RareEvent): boolean {
+    if (event.kind === 'noted' && event.note.kind === 'process-exited')
+      return listPossibleTargets(this.#scenario).includes(
+        hostNumber(event.node, this.#scenario.hosts.length),
+      );
+    return readFaultChange(event)?.begins !== undefined;
+  }
 }
 
-/** Returns a warning if the workload has not sent all operations, or has read nothing after the last fault. */
-export function describeUntested({ acts, workload }: Scenario, end: WorkloadEnd): string | undefined {
+function hasRead(outcome: OperationResult): boolean {
+  return outcome.kind === 'ok' || (outcome.kind === 'failed' && outcome.reason === 'not-found');
+}
+
+/** The state of a workload when its run ends. */
+interface WorkloadEnd {
+  readonly isUnread: boolean;
+  readonly unsentCount: number;
+  readonly hasListener: boolean;
+}
+
+/** Says if the workload has read nothing after the last fault, or has not sent all operations. */
+export function describeUntested(scenario: Scenario, end: WorkloadEnd): CommonNote | undefined {
+  if (end.isUnread && !allowsLoss(scenario)) {
+    const advice = scenario.workload?.finalReads ? 'add heal' : 'remove end, or set finalReads: true,';
+    const allowing = formatExpect([{ checker: 'acknowledged-writes', wanted: UNCHECKED }]);
+    const text = `no read succeeded after the last fault, so a loss of data would not show; ${advice} to get final reads, or allow a loss with ${allowing}`;
+    return { kind: 'untested', text };
+  }
+  if (end.unsentCount === 0) return undefined;
   const reason = end.hasListener
     ? 'the run has ended; set a later end'
     : 'no host of its target listens at the end';
-  if (end.unsentCount > 0)
-    return `the workload has not sent ${end.unsentCount} of its operations, since ${reason}`;
-
-  const lastFault = acts.findLast(
-    ({ kind }) => kind !== 'heal' && kind !== 'request' && kind !== 'aim' && kind !== 'crash-at',
-  );
-  const lastFaultTick = lastFault?.at ?? Infinity;
-  if (end.hasFinalReads || end.lastSuccessTick >= lastFaultTick || end.tick <= lastFaultTick)
-    return undefined;
-  const advice = workload?.finalReads ? 'add heal' : 'remove end, or set finalReads: true,';
-  return `no operation succeeded after the last fault, so a loss of data would not show; ${advice} to get final reads`;
+  return {
+    kind: 'warned',
+    text: `the workload has not sent ${end.unsentCount} of its operations, since ${reason}`,
+  };
 }

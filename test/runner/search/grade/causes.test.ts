@@ -39,7 +39,7 @@ test.serial(
     const { folder, write, run, grade, readTable } = createProject(t, LOG_STORE, 'crash');
     t.regex(
       await grade(),
-      /found in "all hosts lose power": a write .* explain .* promised rows are done.*none stale.* Bugs: \(1\) a write is acknowledged before any copy is synced.* power failure drops it from log.* status 1/,
+      /found in "all hosts lose power": a write .* explain .* promised rows are done.*linearizable.* Bugs: \(1\) a write is acknowledged before any copy is synced.* power failure drops it from log.* status 1/,
     );
     const { rows } = readTable();
     t.regex(await run('grade a.yaml --seeds 1 --rows no-fault'), /could not be checked: a write.* status 0/);

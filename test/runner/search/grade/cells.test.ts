@@ -132,7 +132,7 @@ for (const [title, expected, runs, options] of [
   ['a row without a star ends at a failure', 'xxxnx', [fails('recovery')], { name: 'lost' }],
   ['it has an undecided run too', 'nuuuu', [LOST, doubts('recovery')], { name: 'lost' }],
   ['a promised row fails and tests too little', 'NUUUU', [{ ...LOST, ...writes(1) }]],
-  ['a checker is turned off', 'YyyYY', [{}], expecting('convergence', 'unchecked')],
+  ['a checker is turned off', 'YyYYY', [{}], expecting('convergence', 'unchecked')],
   ['a checker is expected to fail', 'yYyYY', [{}], expecting('acknowledged-writes', 'broken')],
 ])
   test(`if ${title}, the cells are ${expected}`, (t) =>
@@ -178,7 +178,7 @@ for (const [title, isSurvived, hasFailed, runs, options] of [
   ['stale reads beyond it', false, true, [fails('register')], { calm: [STALE] }],
   ['reads that fail without faults too', true, false, [{}], { calm: [fails('register')] }],
   ['an open promise', false, false, [doubts('register')]],
-  ['an open cell without a promise', true, false, [doubts('register')], { expectations: [] }],
+  ['an open cell without a promise', true, false, [doubts('register')], expecting('register', 'unchecked')],
 ])
   test(`a row with ${title} is ${isSurvived ? '' : 'not '}survived, and ${hasFailed ? 'ends' : 'may go on'}`, (t) => {
     const row = createRow(runs, options);
@@ -274,8 +274,8 @@ test('a standby excuses only its own silence', (t) => {
 });
 
 for (const [swarm, expected] of [
-  ['', 'busy pause kill partition crash new-leaders kill-all crash-all busy-kill'],
-  ['majority: true', 'busy pause kill partition crash'],
+  ['', 'busy pause kill partition crash disk new-leaders kill-all crash-all busy-kill'],
+  ['majority: true', 'busy pause kill partition crash disk'],
   ['busy: false, faults: [kill, lost, full]', 'kill kill-all full full-all lost'],
   ['faults: [crash, eio, skew, loss]', 'busy loss crash crash-all skew eio eio-all'],
 ])
@@ -292,7 +292,7 @@ for (const [title, expected, file, baseline] of [
   ['two hosts', 'deaths', { service: 'hosts: 2' }, { replicas: { hosts: [1, 2] } }],
   [
     'no files',
-    'full-all lost lost-alone busy-kill deaths',
+    'disk full-all lost lost-alone busy-kill deaths',
     { swarm: 'faults: [full]' },
     { writesFiles: false },
   ],

@@ -10,7 +10,9 @@ import { formatStoreScenario, LOG_STORE } from './stores.ts';
 test("a diagnosis quotes the store's own error, and the error between its hosts", async (t) => {
   const hook = `if (key === '/copy') { console.log("KeyError: 'peer'"); return send(404, 'no route'); }
     if (isWrite) { values.set(key, body); await fetch('http://db2/copy'); return send(200); }`;
-  const { build } = loadCluster(t, formatHooked({}), { 'store.js': formatStore(hook) });
+  const { build } = loadCluster(t, formatHooked({ rest: 'expect: { register: linearizable }' }), {
+    'store.js': formatStore(hook),
+  });
   const { failures } = await runInMacrotask(() => runGraded(build(1)));
   const { errors, evidence } = diagnose(failures.find(({ checker }) => checker === 'register'));
   t.regex(evidence.output.join('\n'), /db2 .* \| KeyError: 'peer'/);

@@ -1,6 +1,7 @@
 /** A second grading, with results that the tests make up. */
 
 import test from 'ava';
+import { Budget } from '../../../../src/base/os/budget.ts';
 import { describeUnseen, listCauses } from '../../../../src/runner/report/grade/causes.ts';
 import { EarlierCause, hasSameCause } from '../../../../src/runner/search/grade/earlier-cause.ts';
 import { withScripts } from '../../../../src/sim/nemesis/interpreter.ts';
@@ -213,6 +214,32 @@ test('a saved run passes only if its faults took effect, its checker decided, an
     [{ grade: { idle: [checker] } }, 'undecided'],
   ])
     t.is(answer(run).savedRun.answer.verdict, verdict);
+});
+
+test('an idle operation is a gap only if the finding needs it', (t) => {
+  const grade = {
+    ...PASSED,
+    idle: ['workload'],
+    facts: { idleFunctions: [{ name: 'delete', reason: 'no delete' }] },
+  };
+  const judge = (functions) => {
+    const earlier = found('kill', { functions });
+    const cause = new EarlierCause([earlier]);
+    cause.addSavedRun(earlier, { grade, failures: [] });
+    return cause.savedRun.answer;
+  };
+  t.deepEqual(judge(['put', 'read']), { verdict: 'passed' });
+  t.deepEqual(judge(['delete', 'read']), { verdict: 'undecided', reason: 'no delete' });
+});
+
+test('a fix that the rows have not confirmed says what is missing', async (t) => {
+  const stop = new AbortController();
+  const options = { signal: stop.signal, budget: new Budget(0, stop.signal), onRun: () => stop.abort() };
+  const table = await regrade([], {}, { earlier: [answer({})], options });
+  t.regex(
+    describeUnseen(table)[0],
+    /passes now: lost\. The fix is not confirmed: it needs more runs of "a host is killed"/,
+  );
 });
 
 test('only a saved run that has passed counts as a run of its cause, and it decides no cell', async (t) => {

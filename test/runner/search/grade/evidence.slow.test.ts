@@ -5,16 +5,19 @@ import fc from 'fast-check';
 import { Budget } from '../../../../src/base/os/budget.ts';
 import { groupBy } from '../../../../src/check/collections.ts';
 import { checkSavedRuns } from '../../../../src/runner/drive/saved-runs.ts';
+import { findPromise } from '../../../../src/runner/search/grade/checks.ts';
 import { isChosenRow } from '../../../../src/runner/search/grade/choose-rows.ts';
 import { EarlierCause } from '../../../../src/runner/search/grade/earlier-cause.ts';
 import { withScripts } from '../../../../src/sim/nemesis/interpreter.ts';
 import { createCrashPoint } from '../../../../src/sim/nemesis/tried-points.ts';
 import { toCall } from '../../../sim/nemesis/mock-cluster.ts';
 import { IS_SOAK } from '../../../soak.ts';
-import { failure, grade, PASSED, TESTED } from './mock-grading.ts';
+import { failure, grade, PASSED, parse, STALE, TESTED } from './mock-grading.ts';
 
 const ACTION_ROW = 'action-compact';
 const ROWS = ['kill', 'kill-all', ACTION_ROW, 'own-rounds'];
+/** Each of these kinds has a row of its name. */
+const KINDS = ['kill', 'crash', 'pause', 'partition', 'disk'];
 const POINTS = [{ ...createCrashPoint(toCall('truncate log after a')), waitTicks: 5 }];
 
 const rarely = (arbitrary, usual) => fc.oneof({ arbitrary: fc.constant(usual), weight: 3 }, arbitrary);
@@ -155,6 +158,33 @@ async function gradeWorld({
   });
   return { table, findings, runs };
 }
+
+test('a stale read fails the grading under each subset of faults, unless the scenario allows it', async (t) => {
+  const scenarios = fc.record({
+    kinds: fc.subarray(KINDS, { minLength: 1 }),
+    row: fc.constantFrom('no-fault', ...KINDS),
+    expect: fc.constantFrom(
+      '',
+      '',
+      'convergence: unchecked',
+      'register: linearizable',
+      'register: unchecked',
+    ),
+  });
+  const check = async ({ kinds, row, expect }) => {
+    const file = { swarm: `faults: [${kinds}]`, rest: `expect: { ${expect} }` };
+    const breaksPromise = findPromise(parse(file).build(1, {}), 'register') === 'linearizable';
+    const { verdict } = await grade(
+      { [row]: { ...STALE, failures: [failure('register', breaksPromise)] } },
+      file,
+    );
+    const isBug = expect !== 'register: unchecked' && ['no-fault', ...kinds].includes(row);
+    return verdict === (isBug ? 'failed' : 'passed');
+  };
+  await t.notThrowsAsync(
+    fc.assert(fc.asyncProperty(scenarios, check), { seed: 1, numRuns: IS_SOAK ? 2000 : 60 }),
+  );
+});
 
 test('a grading passes only with evidence, and forgets no finding untested', async (t) => {
   const verdicts = new Set();

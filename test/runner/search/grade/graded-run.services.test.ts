@@ -74,7 +74,8 @@ test('a fault that is skipped leaves a gap in its run', async (t) => {
 });
 
 for (const [expect, breaksPromise] of [
-  ['', false],
+  ['', true],
+  ['register: unchecked', false],
   ['register: convergent', false],
   ['register: regular', true],
   ['register: linearizable', true],
@@ -95,7 +96,10 @@ for (const [wanted, breaksPromise] of [
 ])
   test(`a loss shows if acknowledged-writes is expected as ${wanted}`, async (t) => {
     const store = LOG_STORE.replace('values.set(key, value);', '');
-    const { failures } = await run(t, { store, expect: `acknowledged-writes: ${wanted}` });
+    const { failures } = await run(t, {
+      store,
+      expect: `acknowledged-writes: ${wanted}, register: unchecked`,
+    });
     t.deepEqual(
       failures.map((one) => [one.checker, one.breaksPromise]),
       [['acknowledged-writes', breaksPromise]],

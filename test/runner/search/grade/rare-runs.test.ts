@@ -66,7 +66,12 @@ test('the crashes around an action do not use up its seeds', async (t) => {
 
 test('an action gets no crash that the scenario does not promise', async (t) => {
   t.deepEqual((await gradeAction('faults: [crash]')).plans, ['[crash] 0', '[crash] 2', '[crash] 2']);
-  t.deepEqual((await gradeAction('faults: [pause]')).plans, []);
+});
+
+test('without crashes, a peer is cut off or paused during an action', async (t) => {
+  t.deepEqual((await gradeAction('faults: [pause, partition]')).plans, ['[partition] 0']);
+  t.deepEqual((await gradeAction('faults: [pause]')).plans, ['[pause] 0']);
+  t.deepEqual((await gradeAction('faults: [skew]')).plans, []);
 });
 
 test('an action that stops its server gets no crash', async (t) => {

@@ -29,6 +29,19 @@ test('the deaths of all replicas of a key lose it unless the store restores its 
   t.is((await runInMacrotask(() => runAndJudge(saved.build(1)))).digest, run.outcome.digest);
 });
 
+test('a stalled disk returns in its row, and shows a store that never recovers from that', async (t) => {
+  const text = formatStoreScenario({ env: 'SYNC: on' });
+  t.like(await runRow(t, 'disk', text, LOG_STORE), {
+    failures: [],
+    grade: { tested: { faults: { 'disk stall': 1 } } },
+  });
+  const readOnly = `let isSlow; ${LOG_STORE}`.replace(
+    'if (process.env.SYNC) fs.fsyncSync(log);',
+    "const start = Date.now(); if (isSlow) return 'error'; fs.fsync(log, () => { isSlow ||= Date.now() - start > 500; });",
+  );
+  t.like(await runRow(t, 'disk', text, readOnly), { failures: [{ checker: 'recovery' }] });
+});
+
 test('no replica dies for good where every host has a copy', async (t) => {
   t.is(await runRow(t, 'deaths', formatStoreScenario({ hosts: 2 }), PAIR_STORE), 'every host has a copy');
 });

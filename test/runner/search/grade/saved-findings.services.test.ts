@@ -15,7 +15,7 @@ workload: { every: 100 }
 baseline: false
 swarm: { rounds: 1, failover: 300, busy: false, faults: [pause] }
 recovery: 1000
-expect: { no-fabricated-value: holds }`;
+expect: { no-fabricated-value: holds, register: unchecked }`;
   const testcase = loadCluster(t, text, { 'store.js': store });
   const grader = toGrader(
     createGradeExecutor(testcase, 1),
@@ -24,7 +24,7 @@ expect: { no-fabricated-value: holds }`;
   );
   const { failures } = await grader.runRow({ name: 'own-rounds', seed: 1, known: [] });
   const read = (name) => readFileSync(failures.find(({ checker }) => checker === name).file, 'utf8');
-  t.notRegex(read('convergence'), /register: /);
+  t.regex(read('convergence'), /register: unchecked/);
   t.regex(read('register'), /register: linearizable/);
   t.regex(read('register'), /key: register/);
   for (const name of ['convergence', 'register']) t.regex(read(name), /no-fabricated-value: holds/);

@@ -8,7 +8,8 @@ import { parse } from './mock-grading.ts';
 for (const [swarm, failed, expected] of [
   ['faults: [crash, kill]', 'skew', 'kill crash'],
   ['faults: [crash, kill]', 'no-fault', ''],
-  ['faults: [crash, kill, disk]', 'crash-all', 'kill'],
+  ['faults: [crash, kill, disk]', 'crash-all', 'kill disk'],
+  ['faults: [crash, kill, disk]', 'disk', 'kill crash'],
   ['faults: [kill, disk]', 'crash-all', 'kill disk'],
   ['faults: [kill], majority: true', 'kill-all', 'kill'],
   ['faults: [kill]', 'busy-kill', 'kill quiet'],
@@ -41,6 +42,9 @@ test('aimed runs keep the promises, expect no failure, and check the strongest m
     ).map(({ wanted }) => wanted);
   t.deepEqual(
     [list('linearizable'), list('linearizable', 'regular')],
-    [['holds', 'linearizable'], ['holds']],
+    [
+      ['holds', 'linearizable'],
+      ['holds', 'unchecked'],
+    ],
   );
 });

@@ -8,7 +8,8 @@ import { gradeRun, judgeRun } from '../../../../src/runner/run/judge-run.ts';
 import { testcases } from '../../../cli/application.ts';
 import { IS_SOAK } from '../../../soak.ts';
 
-const load = (name: string, loss?: string) => loadTestcase(join(testcases, `${name}.conf`), { loss });
+const load = (name: string, loss?: string) =>
+  loadTestcase(join(testcases, `${name}.conf`), { loss, allowLostKeys: true });
 
 for (const [loss, minShare] of [
   ['0.1', 0.999],
@@ -49,7 +50,10 @@ test('a run in which no operation succeeds is undecided', (t) => {
 });
 
 test('a membership test with a loss runs as with DROP_MSG', (t) => {
-  t.deepEqual(load('singlefailure', '0.1').build(1), load('msgdropsinglefailure').build(1));
+  t.deepEqual(load('singlefailure', '0.1').build(1), {
+    ...load('msgdropsinglefailure').build(1),
+    allowsLostKeys: true,
+  });
 });
 
 test('the scenario that the player gets for a run with a loss gives the same run', (t) => {

@@ -141,12 +141,12 @@ serve((key, value) => (!value && cache.get(key)) || ask(key, value).then((reply)
   );
 });
 
-test('a place at which nothing stalls gets a warning', async (t) => {
-  const { judged } = await runHooked(t, '', {
+test('a place at which nothing stalls leaves the run undecided', async (t) => {
+  const { unmet } = await runHooked(t, '', {
     hosts: 1,
     rest: 'faults: [{ at: 10, preempt: db1, for: 8, place: nowhere }]',
   });
-  t.regex(JSON.stringify(judged.caveats), /no thread of db1 has stalled nowhere/);
+  t.regex(unmet, /^exercised undecided: .*no thread of db1 has stalled nowhere/);
 });
 
 test('a delay that could have no effect is refused', async (t) => {

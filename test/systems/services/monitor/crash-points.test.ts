@@ -82,7 +82,7 @@ test('an act in the tick of a restart hits the recovery', async (t) => {
   t.true((await play(load(t, faults))).log.includes('1 create recovered after start'));
 });
 
-test('a point that is not reached changes no digest, and gets a warning with the other points', async (t) => {
+test('a point that is not reached changes no digest, and leaves a note with the other points', async (t) => {
   const scenario = load(t, '{ at: 10, kill: db1, point: none }');
   const { digest, log } = await play(scenario);
   t.is((await play({ ...scenario, acts: [] })).digest, digest);

@@ -19,7 +19,7 @@ export async function play(scenario: Scenario, improvised: readonly Act[] = []) 
       {
         onEvent: (event) => {
           const fact = event.kind === 'noted' ? event.note : event;
-          if (!/^(said|warned|process-killed|host-crashed|crash-point-reached)$/.test(fact.kind)) return;
+          if (!/^(said|untested|process-killed|host-crashed|crash-point-reached)$/.test(fact.kind)) return;
           log.push(`${event['node']} ${fact['text'] ?? fact['point'] ?? fact.kind}`);
           ticks.push(event.tick);
         },

@@ -1,0 +1,34 @@
+/** The failure of a check that the scenario has only implied says how to turn that check off. */
+
+import { UNCHECKED } from '../../sim/scenario/expectation.ts';
+import { findStated, formatExpect, listPromises } from '../../sim/scenario/promises.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { ClientHistory } from './client-history.ts';
+import { findKeptModel } from './judge-register.ts';
+import type { JudgedRow } from './judged-row.ts';
+
+/** Adds the one line that allows all such failures to the first of them. */
+export function reportImpliedFailures(
+  rows: readonly JudgedRow[],
+  scenario: Scenario,
+  clients: ClientHistory,
+): readonly JudgedRow[] {
+  const failed = listPromises(scenario).filter(
+    ({ checker, isImplied }) => isImplied && rows.some((row) => row.checker === checker && row.witness),
+  );
+  if (failed.length === 0) return rows;
+  const hasLoss = rows.some(({ checker, witness }) => checker === 'acknowledged-writes' && witness);
+  const allowing = failed.map(({ checker }) => ({
+    checker,
+    wanted: (checker === 'register' && !hasLoss && findKeptModel(clients)) || UNCHECKED,
+  }));
+  // A read that misses a lost write is no second failure.
+  const isConsequence = ({ checker, witness }: JudgedRow): boolean =>
+    hasLoss && checker === 'register' && witness !== undefined && !findStated(scenario, checker);
+  const shown = rows.filter((row) => !isConsequence(row));
+  const first = shown.find((row) => row.witness && failed.some(({ checker }) => checker === row.checker));
+  // The failure of a baseline has such a line already.
+  if (first?.witness === undefined || first.witness.isOfBaseline) return shown;
+  const why = `${first.witness.why}. If the system may do that, add ${formatExpect(allowing)}`;
+  return shown.with(shown.indexOf(first), { ...first, witness: { ...first.witness, why } });
+}

@@ -1,0 +1,98 @@
+/** Chooses the checkers of a finished run: those that its scenario promises, and those that its events call for. */
+
+import type { TraceIndex } from '../../check/trace/trace-index.ts';
+import {
+  type CheckerName,
+  type Expectation,
+  OWN_NODE_CHECKERS,
+  PROTOCOL_CHECKERS,
+  REQUIRED_SERVICE_CHECKERS,
+  REQUIRED_STORE_CHECKERS,
+  UNCHECKED,
+} from '../../sim/scenario/expectation.ts';
+import { listPromises } from '../../sim/scenario/promises.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { SERVICES_PLACEHOLDER } from '../../sim/scenario/services.ts';
+import { findAtomicWorkload } from '../../sim/scenario/workload.ts';
+import { expectedAnswers, expectedReads } from './checker-table.ts';
+import { judgeFutileActions } from './recovery/count-actions.ts';
+import { judgePanics } from './recovery/judge-panics.ts';
+import { judgeLoad } from './recovery/judge-workload.ts';
+import { runsMaelstrom } from './scenario-kind.ts';
+
+/** These mean something even if the workload cannot read what it writes. */
+const CHECKERS_WITHOUT_VALUES: readonly CheckerName[] = ['workload', 'no-panic', 'fully-simulated', 'always'];
+
+/** Returns the scenario's promises, followed by the required checkers that it does not name. */
+export function listExpectations(scenario: Scenario, trace: TraceIndex): readonly Expectation[] {
+  // `end`, or a fault that never ends, rules out the final reads. The reads of the load are then the only evidence.
+  const hasEvidence = (checker: CheckerName): boolean =>
+    trace.recoveryEnded !== undefined || (checker === 'register' && scenario.workload?.reads.numerator !== 0);
+  const expectations = listPromises(scenario).filter(
+    ({ checker, isImplied }) => !isImplied || hasEvidence(checker),
+  );
+  const checked = expectations.filter(({ wanted }) => wanted !== UNCHECKED);
+  const hasIdleWorkload =
+    scenario.workload?.target !== undefined && judgeLoad(trace, scenario).verdict.kind !== 'holds';
+  const { obstacle, failures = [] } = scenario.baseline ?? {};
+  const hasPanic = judgesPanics(scenario) && judgePanics(trace, scenario).verdict.kind === 'broken';
+  const unnamedCheckers = [
+    ...listRequiredCheckers(scenario, trace, checked),
+    ...(trace.unsimulatedCalls.length > 0 ? ['fully-simulated' as const] : []),
+    ...(hasPanic || failures.some(({ checker }) => checker === 'no-panic') ? ['no-panic' as const] : []),
+    ...(trace.hangs.length > 0 ? ['no-hang' as const] : []),
+    ...(trace.untested.length > 0 || judgeFutileActions(trace, scenario) ? ['exercised' as const] : []),
+    ...(hasIdleWorkload ? ['workload' as const] : []),
+  ].filter((checker) => !expectations.some((named) => named.checker === checker));
+  // A panic or a failed assertion says more than the stale read that follows it, and so is explained first.
+  const last = checked.filter(({ checker, isImplied }) => isImplied && checker === 'register');
+  return [
+    ...checked.filter((one) => !last.includes(one)),
+    ...unnamedCheckers.map((checker) => ({ checker, wanted: 'holds' })),
+    ...last,
+  ].filter(({ checker }) => obstacle === undefined || CHECKERS_WITHOUT_VALUES.includes(checker));
+}
+
+/** Returns the checkers that must hold whether or not the scenario names them. */
+function listRequiredCheckers(
+  scenario: Scenario,
+  trace: TraceIndex,
+  promises: readonly Expectation[],
+): readonly CheckerName[] {
+  const { protocol, hosts } = scenario;
+  if (runsMaelstrom(scenario) && !usesStore(scenario)) return [];
+  const checkers: CheckerName[] = [];
+  if (hosts.some(({ process }) => process?.role !== undefined)) checkers.push('clients');
+  if (scenario.workload?.watch && scenario.workload.target) checkers.push('watches');
+  if (scenario.race !== undefined) checkers.push('races');
+  // Check the assertions of services if they have any, or if nothing else would judge the run.
+  const hasAssertions =
+    protocol?.program?.hasAlways === true || trace.passedAssertions.size + trace.failedAssertions.length > 0;
+  const ownChecker = findAtomicWorkload(scenario.workload?.kind)?.checker;
+  const hasOtherJudge =
+    promises.length > 0 ||
+    ownChecker !== undefined ||
+    hosts.some(({ process }) => process?.role === 'client');
+  if (protocol?.file === SERVICES_PLACEHOLDER && (hasAssertions || !hasOtherJudge))
+    checkers.push(...REQUIRED_SERVICE_CHECKERS);
+  if (expectedReads(scenario).size > 0) checkers.push('expected-reads');
+  if (expectedAnswers(scenario).size > 0) checkers.push('expected-answers');
+  if (ownChecker !== undefined) checkers.push(ownChecker);
+  // Some of the store's checkers do not apply to a custom protocol.
+  return [
+    ...checkers,
+    ...REQUIRED_STORE_CHECKERS.filter(
+      (checker) =>
+        protocol === undefined ||
+        (protocol.ownNode ? OWN_NODE_CHECKERS : PROTOCOL_CHECKERS).includes(checker),
+    ),
+  ];
+}
+
+export function judgesPanics({ baseline, protocol }: Scenario): boolean {
+  return baseline?.norm !== undefined && protocol?.onError === undefined;
+}
+
+function usesStore({ workload, acts }: Scenario): boolean {
+  return workload !== undefined || acts.some(({ kind }) => kind === 'request');
+}
