@@ -59,7 +59,7 @@ export const switchFlag = (describe: string) =>
 export const snapshotFlag = {
   type: 'boolean',
   default: true as boolean,
-  describe: 'set up real services only once',
+  describe: 'set up real services once',
 } as const;
 
 /** `command-line.ts` applies this flag too. */
