@@ -3,7 +3,6 @@
 import { UNCHECKED } from '../../sim/scenario/expectation.ts';
 import { allowsLoss, formatExpect, isChecked } from '../../sim/scenario/promises.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import type { JudgedRun } from './judge.ts';
 import type { JudgedRow } from './judged-row.ts';
 import type { RunFacts } from './simulate.ts';
 
@@ -20,7 +19,10 @@ export function listUncheckedState(
 }
 
 /** A classic testcase has points in place of checkers. */
-export function judgeClassic(scenario: Scenario, facts: RunFacts | undefined): JudgedRun {
+export function judgeClassic(
+  scenario: Scenario,
+  facts: RunFacts | undefined,
+): { readonly rows: readonly JudgedRow[]; readonly met: 'yes' | 'undecided'; readonly facts?: RunFacts } {
   const rows = listUnjudgedLoss(scenario, facts);
   return { rows, met: rows.length === 0 ? 'yes' : 'undecided', ...(facts && { facts }) };
 }
