@@ -52,11 +52,11 @@ test('a sweep names a seed that loses keys, its run says so, and explain tells h
     return stdout;
   };
   t.regex(
-    await run('sweep read.conf --loss 0.3 --seeds 15..16 --workers 1'),
-    /LOST in 1 of 2 seeds\n +reproduce .* --seed 16 --loss 0\.3\n.*all runs also have .*passed: 2 runs; keys are LOST in 1 /s,
+    await run('sweep read.conf --loss 0.3 --seeds 15..16 --workers 1 --allow-lost-keys'),
+    /LOST in 1 of 2 seeds\n +reproduce .* --seed 16 --loss 0\.3 --allow-lost-keys\n.*all runs also have .*passed: 2 runs; keys are LOST in 1 /s,
   );
   t.regex(
-    await run('read.conf --loss 0.3 --seed 16'),
+    await run('read.conf --loss 0.3 --seed 16 --allow-lost-keys'),
     /passed: .*; 12 of 100 keys are LOST, which this testcase allows\n.*lost keys .* explain /s,
   );
   t.regex(
