@@ -2,8 +2,15 @@ import type { Key } from '../../../base/model/ids.ts';
 import type { StoredRecord } from '../../../base/model/record.ts';
 import { compareVersion, type Version } from '../../../base/model/version.ts';
 import type { Effects } from '../effect.ts';
-import { EVICTION_SLICE } from '../log-entry.ts';
-import type { RecordStore } from '../replication/record-store.ts';
+import { EVICTION_SLICE, type LogEntry } from '../log-entry.ts';
+
+/** The `RecordStore` that has this floor. */
+interface Records {
+  keys(): readonly Key[];
+  getDurable(key: Key): StoredRecord | undefined;
+  getNewest(key: Key): StoredRecord | undefined;
+  purge(purge: Extract<LogEntry, { kind: 'purge' }>, effects: Effects): void;
+}
 
 /** Bounds the time of a step that adopts a floor. */
 const MAX_KEYS_PER_STEP = 20_000;
@@ -16,13 +23,13 @@ const MAX_KEYS_PER_STEP = 20_000;
  * replica that has missed a write, and the worst result of an eviction is a miss.
  */
 export class EvictionFloor {
-  readonly #store: RecordStore;
+  readonly #store: Records;
   /** Undefined if nothing was ever evicted. It may not be durable yet. */
   version: Version | undefined;
 
-  constructor(store: RecordStore) {
+  constructor(store: Records, version: Version | undefined) {
     this.#store = store;
-    this.version = store.log.state.evictionFloor;
+    this.version = version;
   }
 
   covers(version: Version): boolean {

@@ -78,7 +78,8 @@ function sendIncomplete(
   lastResults: readonly OperationResult[],
 ): void {
   const outcome = deleted > 0 || lastResults.some(({ kind }) => kind === 'unknown') ? 'unknown' : 'failed';
-  const detail = 'not all keys were deleted in time, or too few replicas replied: send the request again';
+  const detail =
+    'not all keys were deleted in time, or too few replicas replied (with --capacity, every node must): send the request again';
   const body = JSON.stringify({ status: 'partial_failure', deleted, outcome, detail });
   sendBody(response, 503, body, ['retry-after', '1']);
 }

@@ -1,9 +1,9 @@
 import test from 'ava';
-import type { Json } from '../../../src/base/lib/json.ts';
-import type { ClientOperation } from '../../../src/check/operation.ts';
-import { compareVerdicts } from './compare-verdicts.ts';
-import { hasOrder } from './every-order.ts';
-import { smallRegisters } from './small-objects.ts';
+import type { Json } from '../../src/base/lib/json.ts';
+import type { ClientOperation } from '../../src/check/operation.ts';
+import { compareVerdicts } from './models/compare-verdicts.ts';
+import { hasOrder } from './models/every-order.ts';
+import { smallRegisters } from './models/small-objects.ts';
 
 type Registers = Readonly<Record<string, Json>>;
 
