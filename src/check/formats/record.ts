@@ -63,9 +63,13 @@ function addEvent(table: EventTable, record: RawRecord, type: EventType, line: n
       `process ${formatShortValue(process)}; expected a whole number from 0 or a text`,
     );
   const verb = parseVerb(verbField, type, value, line);
-  const hasReadNothing = type !== 'invoke' && !isPresent(value) && isMissingKey(error) && isReadVerb(verb);
+  // With `jepsen.independent`, the value is `[key, value]`.
+  const keyInValue = Array.isArray(value) && value.length === 2 && value[1] === null ? value[0] : undefined;
+  const hasNoValue = !isPresent(value) || keyInValue !== undefined;
+  const hasReadNothing =
+    type !== 'invoke' && hasNoValue && isMissingKey(error, keyInValue ?? key) && isReadVerb(verb);
   // A register always has a value, so a `read` of nothing returns `null`.
-  if (hasReadNothing && verb !== 'get') value = null;
+  if (hasReadNothing && verb !== 'get') value ??= null;
   const eventType = hasReadNothing ? 'ok' : type === 'ok' ? parseEndType(record, verb, line) : type;
   const parsedTime = readEventTime(table, time, line);
   const processIndex = table.findOrAddProcess(process);

@@ -104,11 +104,17 @@ const NO_ERROR: readonly (Json | undefined)[] = [
 
 /** An error that says only this. With any other word, something else may be missing, such as a host or a table. */
 const MISSING_KEY =
-  /^(?:err(?:or)?:? ?)?(?:(?:404 |key (?:\S+ )?|key)?not ?found|no ?such ?key|key ?does ?not ?exist)(?: ?error| ?exception)?\.?$/;
+  /^(?:err(?:or)?:? ?)?(?:(?:404 |key ?)?not ?found|no ?such ?key|key ?does ?not ?exist)(?: ?error| ?exception)?\.?$/;
 
 /** Whether the whole error says that the key was not found. A read with such an error has read nothing. */
-export function isMissingKey(error: Json | undefined): boolean {
-  return typeof error === 'string' && MISSING_KEY.test(error.trim().toLowerCase().replaceAll(/[-_]/g, ' '));
+export function isMissingKey(error: Json | undefined, key: Json | undefined): boolean {
+  if (typeof error !== 'string') return false;
+  const words = error.trim().split(/\s+/);
+  // The error may name the key, as in `key "a" not found` or `key not found: a`.
+  const withoutKey = words.filter((word) => word.replace(/^["'`]|["'`]$/g, '') !== String(key));
+  return [words, withoutKey].some((text) =>
+    MISSING_KEY.test(text.join(' ').toLowerCase().replaceAll(/[-_]/g, ' ').replace(/:$/, '')),
+  );
 }
 
 /** Returns true if an error field reports an actual error. */

@@ -22,16 +22,15 @@ const FORMATS = {
 
 for (const [name, format] of Object.entries(FORMATS))
   test(`in ${name}, a read has read nothing only if its whole error says that the key was not found`, (t) => {
-    for (const error of [
-      'not found',
-      'Key not found',
-      'NoSuchKey',
-      'ErrKeyNotFound',
-      'key x not found',
-      'not-found',
-    ])
+    for (const error of ['not found', 'Key not found', 'NoSuchKey', 'ErrKeyNotFound', 'not-found'])
       t.is(judgeText(format(error)).verdict.kind, 'broken', error);
-    for (const error of ['host not found', 'leader not found', 'not found: timeout', 'timeout'])
+    for (const error of [
+      'host not found',
+      'leader not found',
+      'not found: timeout',
+      'key store not found',
+      'timeout',
+    ])
       t.is(judgeText(format(error)).verdict.kind, 'undecided', error);
   });
 
@@ -41,4 +40,16 @@ test('a write with such an error may still have taken effect', (t) => {
     { op: 'get', key: 'x', value: 1, start: 3, end: 4 },
   );
   t.is(judgeText(text).verdict.kind, 'holds');
+});
+
+test('the error may name the key of its read', (t) => {
+  for (const error of ['key user_1 not found', 'key "user_1" not found', 'key not found: user_1']) {
+    const text = FORMATS.operations(error).replaceAll('"x"', '"user_1"');
+    t.is(judgeText(text).verdict.kind, 'broken', error);
+  }
+});
+
+test("a failed read of Jepsen's independent keys has read nothing too", (t) => {
+  const text = FORMATS.EDN('not-found').replaceAll(/:value (\w+)/g, ':value [7 $1]');
+  t.is(judgeText(text).verdict.kind, 'broken');
 });
