@@ -5,3 +5,5 @@ workload:
   tcp: { put: 'SET {key} {value}', read: 'GET {key}' }
 # No backup takes over. The stated time gives the outages their usual length.
 swarm: { rounds: 6, failover: 1000 }
+# A backup serves its own copy, which may be behind.
+expect: { register: convergent }

@@ -11,3 +11,8 @@ for (const [services, expected] of [
     const hosts = services.split(' ').map((service) => ({ process: { service, state: 'dump' } }));
     t.deepEqual(Object.fromEntries(groupStateHosts([...hosts, { process: { service: 'node4' } }])), expected);
   });
+
+test('services with other names and other commands are not compared', (t) => {
+  const hosts = ['postgres', 'redis'].map((service) => ({ process: { service, state: `dump-${service}` } }));
+  t.deepEqual(Object.fromEntries(groupStateHosts(hosts)), { postgres: [1], redis: [2] });
+});

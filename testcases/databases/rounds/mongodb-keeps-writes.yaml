@@ -9,4 +9,5 @@ workload:
   adapter: ../mongodb.js
   env: { URL: 'mongodb://db1,db2,db3/?replicaSet=main&retryWrites=false&heartbeatFrequencyMS=500&connectTimeoutMS=500&socketTimeoutMS=1000&readConcernLevel=majority&w=majority' }
 swarm: { rounds: 6 }
-expect: { acknowledged-writes: holds }
+# A deposed primary may still answer a read at the level majority with an old value.
+expect: { acknowledged-writes: holds, register: convergent }

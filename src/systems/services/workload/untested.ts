@@ -1,6 +1,6 @@
 import type { OperationResult } from '../../../base/model/operation.ts';
 import { UNCHECKED } from '../../../sim/scenario/expectation.ts';
-import { allowsLoss, formatExpect } from '../../../sim/scenario/promises.ts';
+import { allowsLoss, formatExpect, isUnchecked } from '../../../sim/scenario/promises.ts';
 import { listPossibleTargets, type Scenario } from '../../../sim/scenario/scenario.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
 import { readFaultChange } from '../../../sim/trace/fault-periods.ts';
@@ -21,7 +21,8 @@ export class ReadsAfterFaults {
 
   /** False if there was no fault. */
   get isUnread(): boolean {
-    return this.#lastReadTick < this.#lastFaultTick;
+    // A read that no checker judges shows nothing.
+    return (isUnchecked(this.#scenario, 'register') ? -1 : this.#lastReadTick) < this.#lastFaultTick;
   }
 
   add(event: RareEvent): void {
@@ -65,7 +66,8 @@ export function describeUntested(scenario: Scenario, end: WorkloadEnd): CommonNo
   if (end.isUnread && !allowsLoss(scenario)) {
     const advice = scenario.workload?.finalReads ? 'add heal' : 'remove end, or set finalReads: true,';
     const allowing = formatExpect([{ checker: 'acknowledged-writes', wanted: UNCHECKED }]);
-    const text = `no read succeeded after the last fault, so a loss of data would not show; ${advice} to get final reads, or allow a loss with ${allowing}`;
+    const reads = isUnchecked(scenario, 'register') ? 'is checked' : 'succeeded';
+    const text = `no read ${reads} after the last fault, so a loss of data would not show; ${advice} to get final reads, or allow a loss with ${allowing}`;
     return { kind: 'untested', text };
   }
   if (end.unsentCount === 0) return undefined;

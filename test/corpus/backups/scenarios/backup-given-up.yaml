@@ -6,3 +6,4 @@ workload: { clients: 3, once: 1, reads: 0, every: 3000, tcp: { put: 'SET {key} {
 faults:
   - { at: 100, kill: db2, until: 30100 }
 recovery: 3000
+expect: { register: convergent }

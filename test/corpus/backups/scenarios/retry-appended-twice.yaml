@@ -6,3 +6,4 @@ workload: { clients: 3, operations: 30, once: 1, reads: 0, every: 200, tcp: { pu
 faults:
   - { at: 300, aim: { reply: any, client: db1, server: db2 }, do: reset }
 recovery: 3000
+expect: { register: convergent }

@@ -7,3 +7,4 @@ faults:
   - { at: 100, partition: [[db1], [db2]], until: 3000 }
   - { at: 500, kill: db1, until: 700 }
 recovery: 3000
+expect: { register: convergent }
