@@ -12,6 +12,7 @@ const NUMBER_WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven
 const UNCHECKED_WARNINGS: Readonly<Record<NonNullable<RunFacts['unchecked']>, string>> = {
   unsettled: 'the ring has not settled by the end, so the places of the keys were not checked',
   restarted: 'a node has restarted, so the state of the built-in nodes was not checked',
+  'no-table': "no node has a key in MP2Node's ht, so the state of the nodes was not checked",
   short: `the run does not end with ${SETTLE_TICKS} ticks without faults and requests, so the members and the final copies were not checked`,
 };
 

@@ -4,7 +4,6 @@ import { aimsAtLeader, LeaderWatch } from '../../sim/clients/leader-watch.ts';
 import { RequestQueue } from '../../sim/clients/request-queue.ts';
 import type { ServingNode } from '../../sim/clients/serving-node.ts';
 import { findScripts, Interpreter, type Played } from '../../sim/nemesis/interpreter.ts';
-import { getEpochMs } from '../../sim/scenario/date.ts';
 import type { ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { findFirstFreeRequestId, isAtomicKind } from '../../sim/scenario/workload.ts';
@@ -96,7 +95,7 @@ function createHosting(
       world as World<ProtocolNode>,
       queue,
       observer,
-      getEpochMs(scenario.date),
+      scenario,
     );
   }
   return runsServices(scenario)
@@ -114,7 +113,7 @@ function createHosting(
         onError,
         world as World<ProtocolNode>,
         queue,
-        getEpochMs(scenario.date),
+        scenario,
       );
 }
 

@@ -66,6 +66,8 @@ export type CommonNote =
   | StateNote
   /** A line that the user's code has printed. */
   | { readonly kind: 'said'; readonly text: string }
+  /** A whole line of `dbg.log`, from a solution of the course. */
+  | { readonly kind: 'logged'; readonly line: string }
   | { readonly kind: 'member-joined'; readonly member: NodeId }
   | { readonly kind: 'member-removed'; readonly member: NodeId }
   /** The node has decided a question, such as who leads. A checker requires all nodes to agree. */

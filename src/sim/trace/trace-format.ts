@@ -55,6 +55,7 @@ export const COMMON_NOTES: VariantTable<CommonNote> = {
   },
   ...PROCESS_NOTES,
   said: { code: 0x60, fields: { text }, format: (note) => note.text },
+  logged: { code: 0x5f, fields: { line: text }, format: ({ line }) => `logs ${line}` },
   decided: {
     code: 0x61,
     // The outcome is stored as JSON text, and appears in the trace as the value itself.

@@ -85,5 +85,5 @@ export interface RunFacts {
   /** Only the state of a `.conf` run, or of a scenario with `checkState`, is checked. */
   readonly violations: readonly StateViolation[];
   /** Why some of those checks could not be applied. */
-  readonly unchecked?: 'unsettled' | 'restarted' | 'short' | undefined;
+  readonly unchecked?: 'unsettled' | 'restarted' | 'short' | 'no-table' | undefined;
 }

@@ -55,6 +55,7 @@ function planHost(index: number): HostPlan {
 }
 
 export function createLossActs(loss: Ratio): readonly UnnumberedAct[] {
+  if (loss.numerator === 0) return [];
   return [
     { kind: 'set-loss', at: TIMELINE.lossOpens, loss },
     { kind: 'set-loss', at: TIMELINE.lossCloses, loss: NEVER },

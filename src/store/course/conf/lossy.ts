@@ -45,7 +45,7 @@ export function buildLossy(testcase: ClassicTestcase, loss: Ratio, seed: number)
     why: 'a classic testcase, with lost messages',
     grading: undefined,
     settings: {
-      ...chooseDetectorSettings({ ...testcase, crud: undefined, dropMessages: true }),
+      ...chooseDetectorSettings({ ...testcase, dropMessages: true }),
       ...LOSSY_SETTINGS,
     },
     acts: [...lossActs, ...script]

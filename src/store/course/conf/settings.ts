@@ -21,19 +21,15 @@ export const SMALL_SWIM_NODES = { min: 8, max: 10 };
  */
 export function chooseDetectorSettings({
   nodeCount,
-  crud,
   dropMessages,
   detector,
-}: Pick<ClassicTestcase, 'nodeCount' | 'crud' | 'dropMessages' | 'detector'>): Partial<Settings> {
+}: Pick<ClassicTestcase, 'nodeCount' | 'dropMessages' | 'detector'>): Partial<Settings> {
   if (detector !== undefined)
     return { heartbeat: {}, waves: getWavesSettings(nodeCount), swim: getSwimSettings(nodeCount) }[detector];
   if (nodeCount <= MAX_HEARTBEAT_NODES) return {};
-  // Only the membership test drops messages. A key-value (`crud`) test ignores `dropMessages`.
-  const isMembershipTest = crud === undefined;
-  const isLossy = isMembershipTest && dropMessages;
   // Lossy clusters of any size use waves: with SWIM, each lost reply would trigger thousands of messages to
   // spread and then refute a suspicion.
-  return nodeCount <= MAX_WAVES_NODES || isLossy ? getWavesSettings(nodeCount) : SWIM_SETTINGS;
+  return nodeCount <= MAX_WAVES_NODES || dropMessages ? getWavesSettings(nodeCount) : SWIM_SETTINGS;
 }
 
 /**

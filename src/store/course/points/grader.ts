@@ -95,8 +95,7 @@ export class Grader {
           ...plan,
           lossTick: LOSS_TICK + startDelay,
           points: LOSSY_POINTS,
-          // Lossy testcases fail either one node or half of them. The log does not say which, so accept both.
-          failureCounts: [...new Set([1, half])],
+          failureCounts: options.allowsHalfFailed ? [...new Set([1, half])] : [1],
         });
     }
   }

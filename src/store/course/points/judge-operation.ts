@@ -80,6 +80,8 @@ function findResultViolation(
     return `${author} answered at ${tick}, having failed at ${failedAt}`;
   if (tick < request.tick || tick > request.tick + RESULT_TICKS)
     return `${author} answered at ${tick}, not within ${RESULT_TICKS} ticks after the request at ${request.tick}`;
+  // A read of a key that does not exist has no right value. The counts report its success.
+  if (result.verb === 'read' && result.success && request.value === null) return undefined;
   const expectedValue = findExpectedValue(result, request.value);
   if (result.value !== expectedValue)
     return `${author} said ${formatValue(result.value)} instead of ${formatValue(expectedValue)}`;
@@ -92,5 +94,6 @@ function findExpectedValue({ verb, success }: ResultRecord, value: string | null
 }
 
 function formatValue(value: string | null): string {
+  if (value === '') return 'an empty value';
   return value === null ? 'no value' : `value ${value}`;
 }

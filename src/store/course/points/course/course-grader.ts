@@ -1,8 +1,9 @@
-import { createPointsTable, type PointsRow, type PointsTable } from '../../../../check/points-table.ts';
+import { createPointsTable, isMissed, type PointsRow, type PointsTable } from '../../../../check/points-table.ts';
 import type { LogRecord } from '../../logs/log-record.ts';
 import { getStartDelay } from '../deadlines.ts';
 import { LOSSLESS_POINTS, LOSSY_POINTS } from '../grade-membership.ts';
-import { findLastActTick } from '../grader.ts';
+import { findLastActTick, Grader } from '../grader.ts';
+import type { RubricOptions } from '../store-rubric.ts';
 import type { ClassicTestcaseKind } from '../subject.ts';
 import { gradeMembershipLines } from './count-membership.ts';
 import { gradeCreateLines, gradeDeleteLines, gradeStepLines } from './count-results.ts';
@@ -23,6 +24,8 @@ export class CourseGrader {
   readonly #loggedNodes = new Set<number>();
   readonly #memberLines = new MemberLines();
   readonly #storeLines = new StoreLines();
+  /** All that the strict grader needs to judge operations. */
+  readonly #storeRecords: LogRecord[] = [];
 
   /** @param assignedNodeCount the cluster size that the assignment requires */
   constructor(subject: ClassicTestcaseKind, assignedNodeCount: number) {
@@ -33,6 +36,7 @@ export class CourseGrader {
   addRecord(record: LogRecord): void {
     this.#loggedNodes.add(record.node);
     if (record.kind === 'app') this.#startedNodes.add(record.node);
+    if (record.kind !== 'joined' && record.kind !== 'removed') this.#storeRecords.push(record);
   }
 
   addLine(line: string): void {
@@ -49,11 +53,22 @@ export class CourseGrader {
     return findLastActTick(this.#subject) + getStartDelay(this.#loggedNodes.size);
   }
 
-  grade(): PointsTable {
-    return createPointsTable(this.#rows());
+  grade(options: RubricOptions = {}): PointsTable {
+    return createPointsTable(this.#addReasons(this.#rows(options)));
   }
 
-  #rows(): readonly PointsRow[] {
+  /** A wrong count of lines says little about an operation, so the reason comes from the strict grader. */
+  #addReasons(rows: readonly PointsRow[]): readonly PointsRow[] {
+    const hasOperations = this.#storeRecords.some(({ kind }) => kind === 'operation');
+    if (this.#subject.endsWith('failure') || !hasOperations || !rows.some(isMissed)) return rows;
+    const strictRows = Grader.fromRecords(this.#subject, this.#storeRecords).grade().rows.filter(isMissed);
+    return rows.map((row) => {
+      const strictRow = strictRows.find(({ claim }) => claim === row.claim);
+      return strictRow && isMissed(row) ? { ...row, seen: strictRow.seen } : row;
+    });
+  }
+
+  #rows({ allowsHalfFailed }: RubricOptions): readonly PointsRow[] {
     // Starting fewer nodes than assigned does not reduce what must be logged.
     const requiredNodeCount = Math.max(this.#assignedNodeCount, this.#startedNodes.size);
     const { loggedNodeCount } = this;
@@ -80,8 +95,7 @@ export class CourseGrader {
           points: LOSSLESS_POINTS,
         });
       case 'lossy-single-failure': {
-        // Lossy testcases fail either one node or half of them. The log does not say which, so accept both.
-        const failureCount = this.#memberLines.failedAddresses.length === half ? half : 1;
+        const failureCount = allowsHalfFailed && this.#memberLines.failedAddresses.length === half ? half : 1;
         return gradeMembershipLines(this.#memberLines, { ...sizes, failureCount, points: LOSSY_POINTS });
       }
     }

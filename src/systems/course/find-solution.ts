@@ -1,0 +1,54 @@
+/** Finds the code of a solution in a folder as a student has it. */
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { attempt } from '../../base/lib/attempt.ts';
+import { joinWithAnd } from '../../base/lib/words.ts';
+import { badInput } from '../../base/os/user-error.ts';
+
+/** The folders with the code of each assignment. At least one is set. */
+export interface Solution {
+  /** Has `MP1Node.cpp`, and no `MP2Node.cpp`. */
+  readonly membership: string | undefined;
+  /** Has both files. */
+  readonly store: string | undefined;
+}
+
+const NODE_FILES = ['MP1Node.cpp', 'MP2Node.cpp'];
+const MAX_DEPTH = 3;
+const SKIPPED_FOLDER = /^(\.|__MACOSX$|node_modules$)/;
+
+export function hasStore(folder: string): boolean {
+  return existsSync(join(folder, 'MP2Node.cpp'));
+}
+
+/** Whether the path is a file of a solution's nodes, or a folder that has one in it or a little below it. */
+export function isSolution(path: string): boolean {
+  return listCodeFolders(path, MAX_DEPTH).length > 0;
+}
+
+/** @throws UserError unless `path` has exactly one solution */
+export function findSolution(path: string): Solution {
+  const folders = listCodeFolders(path, MAX_DEPTH);
+  if (folders.length === 0)
+    throw badInput(`${path} has no MP1Node.cpp; pass the unpacked folder with the solution's sources`);
+  const [store, ...otherStores] = folders.filter(hasStore);
+  const [membership, ...otherMemberships] = folders.filter((folder) => !hasStore(folder));
+  if (otherStores.length + otherMemberships.length > 0)
+    throw badInput(
+      `${path} has several solutions, in ${joinWithAnd(folders)}; pass one of them, or for a class, ${join(path, '*')}`,
+    );
+  if (store !== undefined && !existsSync(join(store, 'MP1Node.cpp')))
+    throw badInput(`${store} has MP2Node.cpp but no MP1Node.cpp; add it, and the framework's other files`);
+  return { membership, store };
+}
+
+/** Below a folder with code, only the next assignment counts. All else there is a backup. */
+function listCodeFolders(path: string, depth: number): readonly string[] {
+  if (NODE_FILES.includes(basename(path)) && existsSync(path)) return [dirname(path)];
+  if (hasStore(path)) return [path];
+  const below = (depth > 0 ? (attempt(() => readdirSync(path)) ?? []) : [])
+    .filter((name) => !SKIPPED_FOLDER.test(name) && attempt(() => statSync(join(path, name)).isDirectory()))
+    .sort()
+    .flatMap((name) => listCodeFolders(join(path, name), depth - 1));
+  return existsSync(join(path, 'MP1Node.cpp')) ? [path, ...below.filter(hasStore)] : below;
+}
