@@ -61,7 +61,9 @@ function formatSeeds({ runs, passed, worst }: SeedScores): string {
 function listFailures({ testcase, orrery, framework, command }: TestcaseScore): readonly string[] {
   const format = ({ worst }: SeedScores, place: string, ...more: string[]): readonly string[] => {
     const lines = [...worst.reasons, ...more].flatMap((reason) => reason.split('\n'));
-    return worst.verdict === 'holds' ? [] : [[`${testcase}, seed ${worst.seed}, ${place}:`, ...lines].join('\n  ')];
+    return worst.verdict === 'holds'
+      ? []
+      : [[`${testcase}, seed ${worst.seed}, ${place}:`, ...lines].join('\n  ')];
   };
   const hosted = format(orrery, "on Orrery's network", `to see what happened: ${command}`);
   if (framework === undefined) return hosted;
@@ -70,7 +72,10 @@ function listFailures({ testcase, orrery, framework, command }: TestcaseScore): 
 }
 
 /** Has a column for each testcase that any folder has. A cell is empty if the folder lacks that assignment. */
-export function formatSolutionsCsv(solutions: readonly GradedSolution[], testcases: readonly string[]): string {
+export function formatSolutionsCsv(
+  solutions: readonly GradedSolution[],
+  testcases: readonly string[],
+): string {
   const names = testcases.filter((name) => solutions.some(({ assigned }) => assigned.includes(name)));
   const rows = solutions.map(({ folder, verdict, earned, assigned, scores, errors, remarks }) => {
     // Lost points matter more than a failure that costs none.
@@ -79,12 +84,16 @@ export function formatSolutionsCsv(solutions: readonly GradedSolution[], testcas
     return [
       sanitize(folder),
       ...names.map(
-        (name) => scores.find(({ testcase }) => testcase === name)?.earned ?? (assigned.includes(name) ? 0 : ''),
+        (name) =>
+          scores.find(({ testcase }) => testcase === name)?.earned ?? (assigned.includes(name) ? 0 : ''),
       ),
       earned,
       VERDICT_NAMES[verdict],
       formatReasonCell([...remarks, reason].filter(Boolean).join('; ')),
     ];
   });
-  return formatCsv([['folder', ...names.map((name) => sanitize(name)), 'points', 'verdict', 'reason'], ...rows]);
+  return formatCsv([
+    ['folder', ...names.map((name) => sanitize(name)), 'points', 'verdict', 'reason'],
+    ...rows,
+  ]);
 }

@@ -10,6 +10,7 @@ import { badUsage } from '../../base/os/user-error.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { formatPointsTable, formatTotal } from '../../runner/report/terminal/points.ts';
 import { VERDICT_NAMES } from '../../runner/run/verdict.ts';
+import { sanitize } from '../../sim/trace/format/name.ts';
 import { MAX_GROUP_SIZE } from '../../store/course/conf/testcase.ts';
 import { findTestcaseKind, TESTCASE_KIND_BY_FILE_NAME } from '../../store/course/points/subject.ts';
 import { out } from '../output.ts';
@@ -50,7 +51,11 @@ export async function gradeSubmissions(options: SubmissionOptions): Promise<Exit
     testcase === undefined ? gradeAllTestcases(folder, rules) : gradeOneTestcase(folder, testcase, rules);
   if (format === 'json') out.json(toCourseJson(course, testcase));
   else if (format === 'csv') out.write(formatCourseCsv(course.rows));
-  else out.lines(formatCourse(course.rows, await choosePaint(options.color)));
+  else
+    out.lines([
+      `the logs in ${sanitize(path)}`,
+      ...formatCourse(course.rows, await choosePaint(options.color)),
+    ]);
   // With --as, a subfolder without a log may not be a student's, so it does not affect the exit status.
   const countedResults = course.rows
     .flatMap(({ results }) => results)

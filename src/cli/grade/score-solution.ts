@@ -68,7 +68,8 @@ export function scoreTestcase(
     folder === undefined || orrery.worst.isAtLimit
       ? undefined
       : scoreInFramework(testcase, folder, orrery.worst, options);
-  const { verdict, points } = framework && isWorse(framework.worst, orrery.worst) ? framework.worst : orrery.worst;
+  const { verdict, points } =
+    framework && isWorse(framework.worst, orrery.worst) ? framework.worst : orrery.worst;
   return {
     testcase: testcase.name,
     verdict,
@@ -87,7 +88,8 @@ export function isWorse(a: RunScore, b: RunScore): boolean {
 
 function scoreSeeds({ firstSeed, seedCount }: ScoreOptions, score: (seed: number) => RunScore): SeedScores {
   const scores: RunScore[] = [];
-  while (scores.length < seedCount && !scores.at(-1)?.isAtLimit) scores.push(score(firstSeed + scores.length));
+  while (scores.length < seedCount && !scores.at(-1)?.isAtLimit)
+    scores.push(score(firstSeed + scores.length));
   return {
     runs: scores.length,
     passed: scores.filter(({ verdict }) => verdict === 'holds').length,
@@ -140,7 +142,12 @@ function scoreInFramework(
 }
 
 /** After an error, a run keeps the points of its log so far, but does not pass. */
-function scoreLog({ seed, grading }: Scenario, log: string, rules: Rules, errors: readonly string[]): RunScore {
+function scoreLog(
+  { seed, grading }: Scenario,
+  log: string,
+  rules: Rules,
+  errors: readonly string[],
+): RunScore {
   const grader = new LogGrader(must(grading, 'a grading'), rules);
   grader.feed(log);
   const points = grader.end();

@@ -108,13 +108,7 @@ function createHosting(
         recorder,
         options,
       )
-    : new ProtocolHosting(
-        program as ProtocolProgram,
-        onError,
-        world as World<ProtocolNode>,
-        queue,
-        scenario,
-      );
+    : new ProtocolHosting(program as ProtocolProgram, onError, world as World<ProtocolNode>, queue, scenario);
 }
 
 export interface EndListeners {

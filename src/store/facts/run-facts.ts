@@ -86,4 +86,6 @@ export interface RunFacts {
   readonly violations: readonly StateViolation[];
   /** Why some of those checks could not be applied. */
   readonly unchecked?: 'unsettled' | 'restarted' | 'short' | 'no-table' | undefined;
+  /** Set for a solution of the course, whose points stand despite `violations`. */
+  readonly keepsPoints?: true;
 }

@@ -50,7 +50,12 @@ export function describeEnd(
   const lastWords = (signal === constants.signals.SIGABRT ? printed : [])
     .filter((line) => line.trim() !== '' && !line.startsWith('@'))
     .slice(-MAX_PRINTED_LINES)
-    .map((line) => line.replace(`${basename(program)}: `, '').trim().slice(0, MAX_PRINTED_LENGTH));
+    .map((line) =>
+      line
+        .replace(`${basename(program)}: `, '')
+        .trim()
+        .slice(0, MAX_PRINTED_LENGTH),
+    );
   return { problem: `${how}${place}`, details: [...lastWords, ...stack], isAtLimit: false };
 }
 

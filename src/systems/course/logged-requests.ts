@@ -24,7 +24,13 @@ const RESULT_LINE =
 const MATCH_TICKS = 30;
 const [QUORUM, REPLICAS] = [2, 3];
 
-type ResultLine = Readonly<Partial<Record<'role' | 'kind' | 'result' | 'transaction' | 'key' | 'value', string>>>;
+type ResultLine = Readonly<
+  Partial<Record<'role' | 'kind' | 'result' | 'transaction' | 'key' | 'value', string>>
+>;
+
+export function getWrittenValue(operation: Operation): string | undefined {
+  return operation.kind === 'create' || operation.kind === 'update' ? operation.value : undefined;
+}
 
 export class LoggedRequests {
   readonly #requestsByKey = new Map<string, Request[]>();
@@ -35,7 +41,7 @@ export class LoggedRequests {
     requests.push({
       id,
       kind: operation.kind,
-      value: 'value' in operation ? operation.value : undefined,
+      value: getWrittenValue(operation),
       coordinator: coordinator.id,
       tick: coordinator.now(),
       transactions: new Set(),

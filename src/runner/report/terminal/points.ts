@@ -33,7 +33,8 @@ export function formatPointsScore({
 
 /** Formats a score with its unit, such as `40/40 points`. After an impossible state, only a partial score is shown. */
 export function formatTotal(table: PointsTable, facts?: RunFacts): string {
-  if (facts?.violations.length && table.earned === table.gradable) return 'points withheld';
+  if (facts?.violations.length && !facts.keepsPoints && table.earned === table.gradable)
+    return 'points withheld';
   return table.gradable === 0
     ? `none of ${table.total} points can be graded`
     : `${formatPointsScore(table)} points`;

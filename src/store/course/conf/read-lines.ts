@@ -27,7 +27,10 @@ const MAX_QUOTED_LENGTH = 40;
 export function readConfLines(text: string, file: string) {
   const lines: ConfLine[] = [];
   const diagnostics: Diagnostic[] = [];
-  for (const [index, rawLine] of text.replace(BYTE_ORDER_MARK, '').split(/\r\n?|\n/).entries()) {
+  for (const [index, rawLine] of text
+    .replace(BYTE_ORDER_MARK, '')
+    .split(/\r\n?|\n/)
+    .entries()) {
     const getPlace = (column: number): Place => ({ file, line: index + 1, column });
     const controlIndex = rawLine.search(CONTROL_CHARACTER);
     if (controlIndex !== -1) throw new ScenarioError(getPlace(controlIndex + 1), NOT_TEXT, ALLOWED_SYNTAX);

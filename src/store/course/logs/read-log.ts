@@ -11,6 +11,9 @@ export const HEADER = '131';
 /** Matches the start of a line, `7.0.0.0:0 [12] `, with any spacing. */
 const ADDRESS_AND_TICK = /^([\d.]+:\d+)\s*(\[\d+\])\s*/;
 
+/** Node 1 of the course's framework logs this late in each run, unless it has failed. */
+export const TIME_MARK = '@@time=500';
+
 const TAB = 9;
 const CARRIAGE_RETURN = 13;
 const SPACE = 32;
@@ -32,6 +35,9 @@ export class LogReader {
   #hasReadLine = false;
   #isCutOff = false;
   #hasHeader = false;
+  #hasTimeMark = false;
+  #isOfFramework = false;
+  #hasBlankAfterHeader = false;
 
   /**
    * @param onLine called for every nonblank line except the header, with its spacing normalized
@@ -63,6 +69,15 @@ export class LogReader {
     return this.#hasHeader;
   }
 
+  get hasTimeMark(): boolean {
+    return this.#hasTimeMark;
+  }
+
+  /** After `end`: whether the course's framework wrote the log. It begins each record with a line break. */
+  get isOfFramework(): boolean {
+    return this.#isOfFramework;
+  }
+
   feed(chunk: string): void {
     const text = removeTerminalCodes(this.#partialLine + chunk);
     let start = 0;
@@ -84,7 +99,9 @@ export class LogReader {
     this.#partialLine = '';
     const recordsBefore = this.#recordCount;
     this.#readLine(lastLine, 0, lastLine.length);
-    this.#isCutOff = lastLine.trim() !== '' && this.#recordCount === recordsBefore;
+    if (lastLine.trim() === '') return;
+    this.#isOfFramework ||= this.#hasBlankAfterHeader;
+    this.#isCutOff = this.#recordCount === recordsBefore && !this.#isOfFramework && !this.#hasTimeMark;
   }
 
   /** Parses the line from `start` up to `lineEnd`, working on offsets so that `text` need not be sliced. */
@@ -93,7 +110,10 @@ export class LogReader {
     let end = lineEnd;
     while (end > start && isBlank(text.charCodeAt(end - 1))) end -= 1;
     if (this.#lineCount === this.#gluedLine) end -= HEADER.length;
-    if (end <= start) return;
+    if (end <= start) {
+      this.#hasBlankAfterHeader ||= this.#hasHeader && this.#lineCount === 2;
+      return;
+    }
     const isFirstLine = !this.#hasReadLine;
     this.#hasReadLine = true;
     if (isFirstLine && text.slice(start, end).trim() === HEADER) {
@@ -105,9 +125,11 @@ export class LogReader {
     const defaultNode = this.#recordCount === 0 ? FIRST_NODE : undefined;
     const record = parseLogLine(this.#scanner, defaultNode);
     if (record === undefined) {
-      this.#unknownLineCount += 1;
+      if (text.endsWith(TIME_MARK, end)) this.#hasTimeMark = true;
+      else this.#unknownLineCount += 1;
       return;
     }
+    if (this.#recordCount === 0) this.#isOfFramework = text.slice(start, end).trimStart().startsWith('[');
     this.#recordCount += 1;
     this.#onRecord(record);
   }

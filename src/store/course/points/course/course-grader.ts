@@ -1,4 +1,9 @@
-import { createPointsTable, isMissed, type PointsRow, type PointsTable } from '../../../../check/points-table.ts';
+import {
+  createPointsTable,
+  isMissed,
+  type PointsRow,
+  type PointsTable,
+} from '../../../../check/points-table.ts';
 import type { LogRecord } from '../../logs/log-record.ts';
 import { getStartDelay } from '../deadlines.ts';
 import { LOSSLESS_POINTS, LOSSY_POINTS } from '../grade-membership.ts';
@@ -64,7 +69,9 @@ export class CourseGrader {
     const strictRows = Grader.fromRecords(this.#subject, this.#storeRecords).grade().rows.filter(isMissed);
     return rows.map((row) => {
       const strictRow = strictRows.find(({ claim }) => claim === row.claim);
-      return strictRow && isMissed(row) ? { ...row, seen: strictRow.seen } : row;
+      return strictRow && isMissed(row)
+        ? { ...row, seen: `${strictRow.seen}; by the course's count, ${row.seen}` }
+        : row;
     });
   }
 
