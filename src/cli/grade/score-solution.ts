@@ -20,6 +20,8 @@ export interface RunScore {
   readonly points: PointsTable;
   /** Why it has not passed, the gravest reason first. A reason may have several lines. */
   readonly reasons: readonly string[];
+  /** Whether the program has crashed, exited or been stopped. */
+  readonly hasError?: boolean;
   /** Whether a limit has ended the run, which would take as long under the other seeds. */
   readonly isAtLimit?: boolean;
 }
@@ -129,7 +131,8 @@ function scoreInFramework(
   };
   const scores = scoreSeeds(options, score);
   const { worst } = scores;
-  if (program instanceof UserError || worst.isAtLimit || !isWorse(worst, hosted)) return scores;
+  const isHidden = isWorse(worst, hosted) || (worst.hasError && !hosted.hasError);
+  if (program instanceof UserError || worst.isAtLimit || !isHidden) return scores;
   const repeats = Array.from({ length: REPEATS }, () => score(worst.seed)).every(
     ({ verdict, points }) => verdict === worst.verdict && points.earned === worst.points.earned,
   );
@@ -151,7 +154,7 @@ function scoreLog(
   const grader = new LogGrader(must(grading, 'a grading'), rules);
   grader.feed(log);
   const points = grader.end();
-  if (errors.length > 0) return { seed, points, verdict: 'broken', reasons: errors };
+  if (errors.length > 0) return { seed, points, verdict: 'broken', reasons: errors, hasError: true };
   const reasons = points.rows
     .filter((row) => isMissed(row) || points.gradable === 0)
     .map(({ earned, points, claim, seen }) => `${earned}/${points} ${claim}: ${seen}`);

@@ -8,6 +8,8 @@ import { buildClassic } from '../../../src/store/course/conf/build.ts';
 import { parseClassic } from '../../../src/store/course/conf/testcase.ts';
 import { temporaryFolder, testcases } from '../application.ts';
 
+const REPAIR_LINE = ' 1.0.0.0:0 [200] server: create success at time 200, transID=-1, key=k, value=v';
+
 /** Grades a log of the built-in node in the shape of the course's framework, which begins each record with a line break. */
 function gradeEdited(
   t: ExecutionContext,
@@ -27,7 +29,8 @@ test('a wrong value is named, in a complete log that ends with a debug line', (t
   const { points, remarks } = gradeEdited(
     t,
     'read',
-    (log) => `${log.replaceAll(/(coordinator: read success.*value=).*/g, '$1')}\n 1.0.0.0:0 [699] bye`,
+    (log) =>
+      `${log.replaceAll(/(coordinator: read success.*value=).*/g, '$1')}\n${REPAIR_LINE}\n 1.0.0.0:0 [699] bye`,
   );
   t.is(points.earned, 31);
   t.regex(points.rows[1]?.seen ?? '', /^coordinator \S+ said an empty value instead of value value79;/);

@@ -122,6 +122,12 @@ test('a run of a solution repeats, and can be explained', async (t) => {
   t.regex(stdout, /a read succeeds when all nodes are up/);
 });
 
+test('a failed replica that a solution still lists is not failed again', async (t) => {
+  const { folder, run } = createProject(t, { mp2: { storage: 0 } });
+  await run(['read.conf', '--protocol', 'mp2']);
+  t.is(readFileSync(join(folder, 'dbg.log'), 'utf8').match(/Node failed at time=225/g)?.length, 2);
+});
+
 test('a class gets a row for each folder, whatever happens to the others', async (t) => {
   const { folder, run } = createProject(t, {
     ann: { mistake: 'this does not compile' },

@@ -190,7 +190,8 @@ void playCommand(const char *line) {
 bool sendPacket(Layer layer, int to, const string &bytes) {
   if (isQuestion || waiting[layer].size() >= MAX_WAITING_PACKETS) return false;
   const long id = packetCount++;
-  waiting[layer].push_back({id, layer, to, bytes, arrivesAtOnce || to == currentNode});
+  // The framework keeps a message until its receiver has started, whereas Orrery would drop it.
+  waiting[layer].push_back({id, layer, to, bytes, arrivesAtOnce || to == currentNode || !bootedNodes.count(to)});
   if (to < 1 || to > nodeCount || to == currentNode) return true;
   const string content = layer == STORE ? " " + toHex(bytes) : "";
   writeAction("send " + to_string(to) + " " + to_string(id) + " " + to_string(bytes.size()) + content);

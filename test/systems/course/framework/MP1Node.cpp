@@ -7,6 +7,9 @@ void MP1Node::nodeStart(char *, short) {
   member->inited = member->inGroup = true;
   member->memberList.push_back({member->addr.addr[0], 0});
   log->logGreeting(&member->addr);
+  // This node has not started yet.
+  Address last(params->EN_GPSZ);
+  if (member->addr.addr[0] == 1) network->ENsend(&member->addr, &last, "1 0");
 }
 
 void MP1Node::merge(int id, long heartbeat) {

@@ -64,9 +64,19 @@ export class CourseGrader {
 
   /** A wrong count of lines says little about an operation, so the reason comes from the strict grader. */
   #addReasons(rows: readonly PointsRow[]): readonly PointsRow[] {
-    const hasOperations = this.#storeRecords.some(({ kind }) => kind === 'operation');
-    if (this.#subject.endsWith('failure') || !hasOperations || !rows.some(isMissed)) return rows;
-    const strictRows = Grader.fromRecords(this.#subject, this.#storeRecords).grade().rows.filter(isMissed);
+    const requests = this.#storeRecords.filter((record) => record.kind === 'operation');
+    const graded = requests.filter(({ verb }) => verb === this.#subject);
+    if (graded.length === 0 || !rows.some(isMissed)) return rows;
+    // The course ignores the lines of repairs, unless they have the verb and the key of a graded operation.
+    const keys = new Set(graded.map(({ key }) => key));
+    const firstTick = graded.reduce((first, { tick }) => Math.min(first, tick), Infinity);
+    const counted = this.#storeRecords.filter(
+      (record) =>
+        !('transId' in record) ||
+        record.tick < firstTick ||
+        (record.verb === this.#subject && keys.has(record.key)),
+    );
+    const strictRows = Grader.fromRecords(this.#subject, counted).grade().rows.filter(isMissed);
     return rows.map((row) => {
       const strictRow = strictRows.find(({ claim }) => claim === row.claim);
       return strictRow && isMissed(row)
