@@ -77,7 +77,7 @@ test('grade runs each testcase under many seeds and prints the worst', async (t)
   const folder = temporaryFolder(t);
   const { status, stdout } = await follow(['grade', '--seeds', '2', '--from', '5'], folder);
   t.is(status, 0, stdout);
-  t.regex(stdout, /^seeds 5 to 6/);
+  t.regex(stdout, /^the built-in node: seeds 5 to 6/);
   t.is(stdout.match(/\n {2}✓ .* 2 of 2 seeds .*Application \S+\.conf --seed \d+/g)?.length, 7);
   t.regex(stdout, /\n {2}180\/180 points\n$/);
   t.deepEqual(filesIn(folder), {}, 'what holds is not kept');
@@ -154,7 +154,7 @@ test('the logs of a class get a line each, and the worst decides the exit status
   writeFileSync(join(folder, 'ann/dbg.log'), log);
   const right = await follow(args, folder);
   t.is(right.status, 0, right.stdout);
-  t.regex(right.stdout, /^ {2}✓ {2}ann\/dbg\.log {2}3\/3\n/);
+  t.regex(right.stdout, /^the logs in \.\n {2}✓ {2}ann\/dbg\.log {2}3\/3\n/);
   writeFileSync(join(folder, 'bob/dbg.log'), log.replace('create success', 'create fail'));
   const wrong = await follow(args, folder);
   t.is(wrong.status, 1);

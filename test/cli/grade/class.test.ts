@@ -35,6 +35,7 @@ test('grade --log finds all logs of a class, lists folders without one, and prin
   t.is(
     stdout,
     [
+      'the logs in .',
       '  ✓  ann/dbg.log   40/40',
       '  ✓  bob/DBG.LOG   40/40',
       '  ✓  cleo/dbg.txt  40/40',
@@ -59,9 +60,9 @@ test('if names contain the testcases, each student gets one line with all of the
   const args = ['grade', '--log', '.', '--nodes', '4'];
   const { status, stdout } = await follow(args, folder);
   t.is(status, 3, stdout);
-  t.regex(stdout, /^ +points +read +singlefailure\n/);
+  t.regex(stdout, /^the logs in \.\n +points +read +singlefailure\n/);
   t.regex(stdout, /\n {2}✓ {2}ann +70\/70 +40\/40 +30\/30\n/);
-  t.regex(stdout, /\n {2}✗ {2}bob +\d+\/70 +\d+\/40 +0\/30 {2}read: 1 line says success instead of 3 or 4\n/);
+  t.regex(stdout, /\n {2}✗ {2}bob +\d+\/70 +\d+\/40 +0\/30 {2}read: no replica answered, .*3 or 4\n/);
   t.regex(
     stdout,
     /\n {2}✗ {2}cleo +30\/30 {2}read: cleo\/old-read\.log and cleo\/read\.log: keep only one of these logs\n/,

@@ -36,7 +36,7 @@ for (const [what, [text, change]] of Object.entries(GOOD)) {
 }
 
 test('names that mean nothing in the key-value scenario are accepted and told', (t) => {
-  const text = 'MAX_NNB: 10\nSINGLE_FAILURE: 1\nDROP_MSG: 1\nMSG_DROP_PROB: 0.1\nCRUD_TEST: READ\n';
+  const text = 'MAX_NNB: 10\nSINGLE_FAILURE: 1\nDROP_MSG: 0\nMSG_DROP_PROB: 0.1\nCRUD_TEST: READ\n';
   const { warnings } = parseClassic(text, 'a.conf');
   t.deepEqual(
     warnings.map((warning) => warning.split(' ')[0]),
