@@ -41,7 +41,7 @@ test('--loss takes a probability and a classic testcase, and the note on DROP_MS
     /--loss is '10'; allowed: a probability/,
   );
   t.regex((await follow(['a.yaml', '--loss', '0.1'], folder)).stderr, /--loss is for classic testcases/);
-  t.regex((await follow(['a.conf'], folder)).stdout, /DROP_MSG is ignored.*--loss P/);
+  t.regex((await follow(['a.conf'], folder)).stderr, /DROP_MSG cannot be 1.*--loss 0\.1/);
 });
 
 test('a sweep names a seed that loses keys, its run says so, and explain tells how one was lost', async (t) => {

@@ -124,7 +124,7 @@ test('a testcase named twice runs once', async (t) => {
 
 test('a fault that a small group cannot have is reported, and its points are not graded', async (t) => {
   const folder = temporaryFolder(t);
-  writeFileSync(join(folder, 'small.conf'), 'MAX_NNB: 4\nCRUD_TEST: READ\nDROP_MSG: 1\n');
+  writeFileSync(join(folder, 'small.conf'), 'MAX_NNB: 4\nCRUD_TEST: READ\nDROP_MSG: 0\n');
   const { status, stdout } = await follow(['small.conf'], folder);
   t.is(status, 0, stdout);
   t.regex(stdout, /note: DROP_MSG is ignored/);

@@ -34,6 +34,7 @@ const NO_END = Number.POSITIVE_INFINITY;
 interface StoreLog {
   readonly cluster: LoggedCluster;
   readonly operations: OperationLog;
+  readonly judgesOnlyResults?: boolean | undefined;
 }
 
 export function gradeCreate(log: StoreLog): readonly PointsRow[] {
@@ -109,7 +110,9 @@ function judgeBatch(
 }
 
 /** Returns a violation unless nodes failed at exactly the planned ticks, up to the start of this step. */
-function findWrongFailures({ tick: stepTick }: GradedStep, { cluster }: StoreLog): ClaimResult | undefined {
+function findWrongFailures({ tick: stepTick }: GradedStep, log: StoreLog): ClaimResult | undefined {
+  const { cluster, judgesOnlyResults } = log;
+  if (judgesOnlyResults) return undefined;
   const startDelay = getStartDelay(cluster.size);
   const expectedTicks = listFailureTicks(cluster.size, stepTick).map((tick) => tick + startDelay);
   const actualTicks = cluster.failures
@@ -205,6 +208,7 @@ function findWrongCreation(
   { request, serverResults }: LoggedOperation,
   log: StoreLog,
 ): ClaimResult | undefined {
+  if (log.judgesOnlyResults) return undefined;
   const creation = findCreation(request.key, log);
   if (creation === undefined) return { violation: `key ${request.key} was never created` };
   const { value } = creation.request;

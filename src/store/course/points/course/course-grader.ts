@@ -76,7 +76,9 @@ export class CourseGrader {
         record.tick < firstTick ||
         (record.verb === this.#subject && keys.has(record.key)),
     );
-    const strictRows = Grader.fromRecords(this.#subject, counted).grade().rows.filter(isMissed);
+    const strictRows = Grader.fromRecords(this.#subject, counted)
+      .grade({ judgesOnlyResults: true })
+      .rows.filter(isMissed);
     return rows.map((row) => {
       const strictRow = strictRows.find(({ claim }) => claim === row.claim);
       return strictRow && isMissed(row)
