@@ -83,6 +83,14 @@ test('deleted memory is reused, and so does not reach the limit', async (t) => {
   t.is((await grade('singlefailure', 'mp1')).status, 0);
 });
 
+test("memory from malloc is zeroed on Orrery's network", async (t) => {
+  const mistake = `volatile char *bytes = (char *)__builtin_malloc(64);
+    if (bytes[40]) __builtin_trap();
+    bytes[40] = 1; __builtin_free((char *)bytes);`;
+  const { run } = createProject(t, { mp1: { mistake } });
+  t.is((await run(['singlefailure.conf', '--protocol', 'mp1'])).status, 0);
+});
+
 test('a bug that only the own framework shows is no pass, and a sanitizer names its line', async (t) => {
   const mistake = `if (tick != 600) return;
     long *freed = new long(0); delete freed;

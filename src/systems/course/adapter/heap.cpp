@@ -28,6 +28,9 @@ Heap &getHeap() {
 
 }  // namespace
 
+// Solutions set only some bytes of a message. The linker's --wrap leads their calls here.
+extern "C" void *__wrap_malloc(size_t size) { return calloc(size ? size : 1, 1); }
+
 void *operator new(size_t size) {
   void *block = calloc(size ? size : 1, 1);
   if (!block) throw std::bad_alloc();
