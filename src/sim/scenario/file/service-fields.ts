@@ -285,7 +285,7 @@ export const serviceWorkloadFields = {
   ),
   deletes: optional(
     boolean,
-    'also delete keys, and check that they stay deleted; the default with rounds, if the store can',
+    'also delete keys, and check that they stay deleted; the default with rounds, if a delete request is stated',
   ),
   connections: optional(
     oneOf(['kept', 'new']),

@@ -12,6 +12,7 @@ export class ReadsAfterFaults {
   readonly #scenario: Scenario;
   /** When each read in flight was sent, by its request. */
   readonly #sentTicks = new Map<number, number>();
+  readonly #startedNodes = new Set<number>();
   #lastReadTick = -1;
   #lastFaultTick = -1;
 
@@ -27,6 +28,8 @@ export class ReadsAfterFaults {
 
   add(event: RareEvent): void {
     if (this.#beginsFault(event)) this.#lastFaultTick = event.tick;
+    if (event.kind === 'host-started') this.#startedNodes.add(event.node);
+    if (event.kind === 'host-crashed') this.#startedNodes.delete(event.node);
     if (event.kind === 'requested' && event.operation.kind === 'read')
       this.#sentTicks.set(event.request, event.tick);
     if (event.kind !== 'replied' && event.kind !== 'gave-up') return;
@@ -40,8 +43,10 @@ export class ReadsAfterFaults {
     this.#lastReadTick = Math.max(this.#lastReadTick, sentTick);
   }
 
-  /** A process that ends by itself counts only on a target, since jobs do so all the time. */
   #beginsFault(event: RareEvent): boolean {
+    // The restart of a running host replaces its process, and has no other event.
+    if (event.kind === 'host-started') return this.#startedNodes.has(event.node);
+    // A process that ends by itself counts only on a target, since jobs do so all the time.
     if (event.kind === 'noted' && event.note.kind === 'process-exited')
       return listPossibleTargets(this.#scenario).includes(
         hostNumber(event.node, this.#scenario.hosts.length),
@@ -66,8 +71,11 @@ export function describeUntested(scenario: Scenario, end: WorkloadEnd): CommonNo
   if (end.isUnread && !allowsLoss(scenario)) {
     const advice = scenario.workload?.finalReads ? 'add heal' : 'remove end, or set finalReads: true,';
     const allowing = formatExpect([{ checker: 'acknowledged-writes', wanted: UNCHECKED }]);
-    const reads = isUnchecked(scenario, 'register') ? 'is checked' : 'succeeded';
-    const text = `no read ${reads} after the last fault, so a loss of data would not show; ${advice} to get final reads, or allow a loss with ${allowing}`;
+    // If both were allowed, nothing would be left to check.
+    const [reads, alternative] = isUnchecked(scenario, 'register')
+      ? ['is checked', '']
+      : ['succeeded', `, or allow a loss with ${allowing}`];
+    const text = `no read ${reads} after the last fault, so a loss of data would not show; ${advice} to get final reads${alternative}`;
     return { kind: 'untested', text };
   }
   if (end.unsentCount === 0) return undefined;
