@@ -27,7 +27,7 @@ for (const [name, settings] of listCacheSettings())
       };
 
       t.deepEqual(await call('GET', '/kv?prefix=listed'), { keys: ['listed'] });
-      t.is(isRead, !('capacity' in settings), 'a read settles the key, except with a capacity');
+      t.true(isRead, 'a read settles the key');
       t.deepEqual(await call('GET', '/kv?prefix=read&values=true'), {
         results: { read: { found: true, value: 1 } },
       });
