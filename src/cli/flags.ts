@@ -67,7 +67,7 @@ export const coverageFlag = switchFlag('report service code that never ran');
 
 export const allowLostKeysFlag = switchFlag('allow a .conf file with --loss or --set to lose keys');
 export const lossFlag = textFlag('message loss rate of a .conf file, such as 0.1');
-export const protocolFlag = textFlag('file with your own node, or folder with a solution of the course');
+export const protocolFlag = textFlag('your own node, or a solution of the course');
 export const setFlag = textFlag('change a setting of the store: NAME=VALUE');
 
 /** The default for `--out`, the output folder of runs. */

@@ -40,7 +40,7 @@ export interface TestcaseScore {
   readonly gradable: number;
   readonly orrery: SeedScores;
   readonly framework: SeedScores | undefined;
-  /** Explains the worst run on Orrery's network. */
+  /** Shows the worst run on Orrery's network. */
   readonly command: string;
 }
 
@@ -67,9 +67,7 @@ export function scoreTestcase(
     );
   });
   const framework =
-    folder === undefined || orrery.worst.isAtLimit
-      ? undefined
-      : scoreInFramework(testcase, folder, orrery.worst, options);
+    folder === undefined ? undefined : scoreInFramework(testcase, folder, orrery.worst, options);
   const { verdict, points } =
     framework && isWorse(framework.worst, orrery.worst) ? framework.worst : orrery.worst;
   return {
@@ -79,7 +77,8 @@ export function scoreTestcase(
     gradable: orrery.worst.points.gradable,
     orrery,
     framework,
-    command: formatRunCommand(testcase, orrery.worst.seed, 'explain'),
+    // `explain` judges by the course's rules, and so may find no failure.
+    command: formatRunCommand(testcase, orrery.worst.seed, options.rules === 'strict' ? 'play' : 'explain'),
   };
 }
 

@@ -4,7 +4,7 @@ import { constants } from 'node:os';
 import { basename } from 'node:path';
 import { formatSignal } from '../native/describe-end.ts';
 
-export const LIMITS = { memoryGib: 2, frameworkCpuSeconds: 30, fileMib: 256 };
+export const LIMITS = { memoryGib: 2, frameworkCpuSeconds: 30, fileMib: 256, logMib: 128 };
 export const LIMIT_VARIABLES = {
   ORRERY_MEMORY_BYTES: `${LIMITS.memoryGib * 2 ** 30}`,
   ORRERY_FILE_BYTES: `${LIMITS.fileMib * 2 ** 20}`,
@@ -24,7 +24,7 @@ const MAX_FRAMES = 6;
 const MAX_PRINTED_LINES = 2;
 const MAX_PRINTED_LENGTH = 200;
 /** The adapter's files have no line numbers, except for this one. */
-const NOT_STUDENTS = /^\/usr\/|\/include\/|\/adapter\/framework\.cpp:/;
+const NOT_STUDENTS = /^\/usr\/(include|lib)\/|\/include\/c\+\+\/|\/adapter\/framework\.cpp:/;
 
 /**
  * @param status the exit status, or 128 plus the number of a signal

@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import { loadTestcase } from '../../../src/runner/open/load.ts';
@@ -103,6 +103,24 @@ test('a bug that only the own framework shows is no pass, and a sanitizer names 
   t.is(status, 1);
 });
 
+test('the lower points of the own framework count', async (t) => {
+  const mistake = `if (tick != 50) return;
+    long *freed = new long(0); delete freed;
+    if (*freed != 0) __builtin_trap();`;
+  const { grade } = createProject(t, { mp1: { mistake } });
+  const { stdout } = await grade('singlefailure', 'mp1');
+  t.regex(stdout, /10\/30 +30, passes 1 of 1 seed +10, passes 0 of 1 seed/);
+});
+
+test('a backup does not supply what the solution lacks', async (t) => {
+  const { folder, grade } = createProject(t, { mp1: {} });
+  renameSync(join(folder, 'mp1/MP1Node.cpp'), join(folder, 'mp1/MP1Node_old.cpp'));
+  writeFileSync(join(folder, 'mp1/MP1Node.cpp'), '');
+  const { status, stdout } = await grade('singlefailure', 'mp1');
+  t.regex(stdout, /mp1 does not compile:.*undefined reference/s);
+  t.is(status, 1);
+});
+
 test('an impossible state fails a run and keeps its points, unless the table is not found', async (t) => {
   const { run, grade } = createProject(t, {
     right: { storage: 0 },
@@ -162,7 +180,7 @@ test('an edit of a header is compiled, and a missing compiler costs no points', 
   writeFileSync(join(folder, 'mp1/more.h'), '');
   t.is((await grade('singlefailure', 'mp1')).status, 0);
   writeFileSync(join(folder, 'mp1/more.h'), CRASH);
-  t.is((await grade('singlefailure', 'mp1')).status, 1);
+  t.regex((await grade('singlefailure', 'mp1')).stdout, /tick 120: the program crashed .* at more\.h:1/);
   const { status, stdout, stderr } = await run(['grade', 'mp1', '--csv'], { CXX: 'no-such-compiler' });
   t.deepEqual([status, stdout], [64, '']);
   t.regex(stderr, /cannot start the C\+\+ compiler no-such-compiler/);
