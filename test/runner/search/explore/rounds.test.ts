@@ -15,6 +15,7 @@ import { writeRaftScenario } from '../../../corpus/raft/raft-store.ts';
 import { needs, TRACER } from '../../../needs.ts';
 import { writeProject } from '../../../systems/services/run-project.ts';
 import {
+  allowStaleReads,
   CLUSTER_FILES,
   formatCluster,
   loadCluster,
@@ -50,7 +51,7 @@ async function improvise(t: ExecutionContext, text: string, tactics = TACTICS, f
 }
 
 async function explore(t: ExecutionContext, text: string, runs: number, workers = 1) {
-  const folder = dirname(writeProject(t, text, CLUSTER_FILES));
+  const folder = dirname(writeProject(t, allowStaleReads(text), CLUSTER_FILES));
   const { status, stdout } = await follow(
     ['explore', 'orrery.yaml', '--json', '--runs', `${runs}`, '--workers', `${workers}`],
     folder,
