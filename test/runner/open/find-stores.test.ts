@@ -44,7 +44,7 @@ test('stray files neither stop a class nor count as stores', (t) => {
 });
 
 for (const [damage, text, message] of [
-  ['is binary', BINARY, /orrery.yaml:1/],
+  ['is binary', BINARY, /orrery.yaml: not a text/],
   ['is huge', HUGE, /longer than/],
   ['is empty', '', /orrery.yaml:1/],
   ['is cut short', STORE.slice(0, 30), /orrery.yaml:2/],
