@@ -35,7 +35,7 @@ inBrowser(
     // After a kill, the store that syncs its writes still serves a record that it has not synced.
     t.regex(stdout, /all hosts lose power +lost writes +\? +stale reads\n/);
     t.regex(stdout, /all hosts are killed +yes +\? +yes\n/);
-    t.regex(stdout, /all hosts are killed \* +yes +– +none stale +0 % +0\.\d s /);
+    t.regex(stdout, /all hosts are killed \* +yes +– +linearizable +0 % +0\.\d s /);
     t.regex(stdout, /undecided: misspelled\/orrery.yaml:5:1: .*expekt/);
     const [
       {

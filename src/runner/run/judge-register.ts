@@ -9,9 +9,12 @@ import { findConsistencyByKey } from '../../check/consistency/consistency-by-key
 import { outcomeCode } from '../../check/history/history.ts';
 import { isBlindWrite } from '../../check/history/verb.ts';
 import type { Budget } from '../../check/linearizable/round-robin.ts';
+import { listOperationAccesses } from '../../check/recovery/accesses.ts';
+import { disagree, readBack } from '../../check/recovery/read-back.ts';
 import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
 import type { HistoryWitness, Verdict } from '../../check/verdict.ts';
 import { broken, mergeVerdicts, undecided, vacuous } from '../../check/verdict.ts';
+import { allowsLoss } from '../../sim/scenario/promises.ts';
 import { FIRST_PROBE_ID } from '../../sim/scenario/workload.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import type { CheckerInput } from './checker-input.ts';
@@ -59,7 +62,7 @@ export function checkRegister(run: CheckerInput, eventsWithPages: Iterable<reado
 
 function checkHistory(run: CheckerInput): Judgement {
   if (run.wanted === 'promised') return checkByLevels(run);
-  if (run.isImplied) return checkAllowingExpiry(run, withoutFinalReads(run), ['linearizable']);
+  if (run.isImplied) return checkAllowingExpiry(run, withoutUnsettledReads(run), ['linearizable']);
   const models = parseModels(run.wanted);
   if (models === undefined) return { verdict: undecided(`no model is called ${run.wanted}`), seen: '' };
   // `convergent` takes the last read of each client for final, but those of bursts and probes are never repeated.
@@ -70,14 +73,23 @@ function checkHistory(run: CheckerInput): Judgement {
   return checkAllowingExpiry(run, history, models);
 }
 
-/** The final reads ask every host on purpose, also one that still lags. Other checkers judge them. */
-function withoutFinalReads({ clients, trace }: CheckerInput): ClientHistory {
+/**
+ * The final reads ask every host on purpose, also one that still lags. Only those on which the hosts have settled count
+ * here, and other checkers report a loss or a disagreement.
+ */
+function withoutUnsettledReads({ clients, trace, scenario }: CheckerInput): ClientHistory {
   const start = trace.recoveryBegan?.position;
   if (start === undefined) return clients;
-  return clients.filter(
-    ({ kind }, request) =>
-      kind !== 'read' || (trace.requests.get(requestId(request))?.requested[0]?.position ?? 0) < start,
+  const keys = allowsLoss(scenario) ? [] : readBack(listOperationAccesses(trace), trace);
+  const settled = new Set(
+    keys
+      .filter(({ latestReads, lost }) => lost.length === 0 && !disagree(latestReads))
+      .flatMap(({ latestReads }) => latestReads.map(({ call }) => call.position)),
   );
+  return clients.filter(({ kind }, request) => {
+    const position = trace.requests.get(requestId(request))?.requested[0]?.position ?? 0;
+    return kind !== 'read' || position < start || settled.has(position);
+  });
 }
 
 /** Checks each key against the guarantee of the weakest consistency level that was used on it. */

@@ -5,4 +5,5 @@ services:
   redis: { command: redis-server --appendonly yes --appendfsync always, port: 6379 }
 workload: { adapter: redis.js, kind: registers }
 swarm: { rounds: 6 }
-expect: { acknowledged-writes: holds }
+# After a kill, Redis serves an unacknowledged write that it has not synced, and a power failure takes it back.
+expect: { acknowledged-writes: holds, register: regular }
