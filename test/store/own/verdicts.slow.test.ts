@@ -236,14 +236,16 @@ test('a key whose copies all crash is a fact, and a run that is too short says w
   const file = join(temporaryFolder(t), 'a.yaml');
   const faults =
     '[{ at: 20, operation: { create: k, value: a } }, { at: 30, crash: { replicas-of: k, ranks: [0, 1, 2] } }]';
-  for (const [end, unchecked] of [
-    [330, undefined],
-    [329, 'short'],
+  const allowing = 'expect: { acknowledged-writes: unchecked }';
+  for (const [rest, unchecked, expected] of [
+    ['end: 330', undefined, 'undecided'],
+    [`end: 330, ${allowing}`, undefined, 'holds'],
+    [`end: 329, ${allowing}`, 'short', 'undecided'],
   ]) {
-    writeFileSync(file, `{ title: a, profile: classic, checkState: true, faults: ${faults}, end: ${end} }`);
+    writeFileSync(file, `{ title: a, profile: classic, checkState: true, faults: ${faults}, ${rest} }`);
     const { kinds, facts, verdict } = open(file, { protocol: REFERENCE })();
     t.deepEqual([kinds, facts?.figures.lostKeys, facts?.unchecked], [[], 1, unchecked]);
-    t.is(verdict, unchecked ? 'undecided' : 'holds');
+    t.is(verdict, expected, rest);
   }
 });
 
