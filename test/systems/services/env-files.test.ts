@@ -17,6 +17,7 @@ test('envFile reads UTF-8 and UTF-16, and ignores a comment in Latin-1', (t) => 
   const latin1 = Buffer.concat([Buffer.from('# ü\n', 'latin1'), Buffer.from('A=ü')]);
   for (const content of [text, Buffer.from(text, 'utf16le'), Buffer.from(text, 'utf16le').swap16(), latin1])
     t.deepEqual(load(t, content).env, { A: 'ü' });
+  t.throws(() => load(t, Buffer.from('A=caf\u00e9', 'latin1')), { message: /\.env: not a text/ });
 });
 
 test('a reference gets a value of envFile, which stays one word of a command', (t) => {
