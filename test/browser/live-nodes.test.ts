@@ -54,6 +54,9 @@ inBrowser(
     t.is(await page.locator('[data-replay]').count(), 0);
     await fault.locator('td:nth-child(2)', { hasText: /^\d+$/ }).waitFor(PATIENCE);
     await page.locator('[data-action="random"]').click();
+    // A linearizable write leaves no hint.
+    for (let key = 0; key < 20; key += 1)
+      await send('PUT', `http://${cluster.nodes[0]}/kv/hinted-${key}?level=quorum`, '{"value":1}');
     await cards(page)
       .filter({ hasText: /[1-9]\d* hints/ })
       .first()
