@@ -23,13 +23,13 @@ function build(t: ExecutionContext, code: string, text = APP): Scenario {
   return loadTestcase(writeProject(t, text, { 'app.js': PRELUDE + code })).build(1);
 }
 
-test('only sometimes reaches a goal, although a printed line has the same digest', async (t) => {
+test('only sometimes reaches a goal, and no printed line does', async (t) => {
   const run = (code: string) => runProject(t, APP, { 'app.js': PRELUDE + code });
   const printing = "if (process.env.NEVER) sometimes('refund'); console.log('sometimes: refund');";
   const [printed, reached] = [await run(printing), await run("sometimes('refund');")];
   t.deepEqual(printed.unreachedGoals, ['sometimes: refund']);
   t.deepEqual(reached.unreachedGoals, []);
-  t.is(printed.digest, reached.digest);
+  t.not(printed.digest, reached.digest);
   const { unreached } = await runInMacrotask(() => runTrial(printed.scenario, { seed: 1, faults: [] }));
   t.true(unreached.includes('sometimes: refund'));
 });
