@@ -75,8 +75,8 @@ export const CACHE_MUTANTS: readonly Mutant[] = [
   {
     name: 'handed-over-before-it-is-back',
     file: 'src/store/node/node.ts',
-    find: ' && caching?.directory.mayHaveLeases(this.#now) !== true',
-    replace: '',
+    find: 'return caching?.directory.mayHaveLeases(this.#now) !== true;',
+    replace: 'return caching?.directory.mayHaveLeases(this.#now) !== true || caching !== undefined;',
     breaks: 'replicas hand a range over while their leases are still valid',
   },
   {

@@ -6,12 +6,12 @@ import { listHunts, MUTANTS } from './subjects.ts';
 
 const bundler = new CoreBundler();
 
-const quick: readonly (readonly [mutant: string, report: RegExp, hunt?: string])[] = [
+const quick: readonly (readonly [mutant: string, report: RegExp, hunt?: string, seeds?: number])[] = [
   ['quorum-of-one', /^quorum-arithmetic: a write without a quorum$/, 'crud under loss'],
   ['answer-counted-twice', /^quorum-arithmetic: a write without a quorum$/, 'repeated requests'],
   ['own-clock-suffices', /^expiry: a value that expired early$/],
   ['listed-from-one-replica', /^register: not linearizable/],
-  ['hidden-by-one-tombstone', /^register: not linearizable/],
+  ['hidden-by-one-tombstone', /^register: not linearizable/, 'swarm listings', 60],
   ['batch-ignores-earlier-writes', /^register: not linearizable/, 'crowded key'],
   ['sent-batch-forgotten', /^register: not linearizable/, 'crowded key'],
   ['eviction-without-floor', /^staleness: a stale read$/, 'evicting replicas'],
@@ -20,7 +20,7 @@ const quick: readonly (readonly [mutant: string, report: RegExp, hunt?: string])
   ['acknowledged-before-durable', /^acknowledged-writes: lost$|^register: not linearizable/],
 ];
 
-for (const [name, report, hunt] of quick) {
+for (const [name, report, hunt, seeds = 10] of quick) {
   test.serial(`the mutant ${name} is caught`, async (t) => {
     const mutant = must(
       MUTANTS.find((one) => one.name === name),
@@ -28,7 +28,7 @@ for (const [name, report, hunt] of quick) {
     );
     const findings = await runInWorker(
       await bundler.script(mutant),
-      { kind: 'hunt', hunts: hunt === undefined ? listHunts(mutant) : [hunt], seeds: 10 },
+      { kind: 'hunt', hunts: hunt === undefined ? listHunts(mutant) : [hunt], seeds },
       (finding) => finding.kind === 'hunted' && finding.catches.length > 0,
     );
     const reports = findings.flatMap((finding) => (finding.kind === 'hunted' ? finding.catches : []));

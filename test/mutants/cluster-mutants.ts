@@ -17,8 +17,8 @@ export const FULL_STOP_MUTANTS: readonly Mutant[] = [
   {
     name: 'new-cluster-answers-reads',
     file: `${FOLDER}/ownership/ownership.ts`,
-    find: 'return ring !== undefined && epoch',
-    replace: "return ring === '' && epoch",
+    find: 'return epoch !== undefined && lacksExpectedOwners(',
+    replace: 'return Number.isNaN(0) && epoch !== undefined && lacksExpectedOwners(',
     breaks: 'only writes wait for the expected nodes',
   },
   {

@@ -57,7 +57,7 @@ const DECIDING: readonly Mutant[] = [
     name: 'two-changes-at-once',
     file: `${OWNERSHIP}/ring-leader.ts`,
     find: 'if (epoch.target === undefined) {',
-    replace: 'if (epoch.target === undefined || requests.length > 0) {',
+    replace: 'if (epoch.target === undefined || this.#openRequests.length > 0) {',
     breaks: 'a change is planned while another one is pending',
   },
   {

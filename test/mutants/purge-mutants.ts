@@ -98,7 +98,7 @@ export const PURGE_MUTANTS: readonly Mutant[] = [
   {
     name: 'purged-value-confirmed',
     file: 'src/store/node/replication/replica.ts',
-    find: 'if (isPurged && isReadRepair && record.value !== null) return [];',
+    find: 'if (wasDeleted && isReadRepair && record.value !== null) return [];',
     replace: '',
     breaks: 'a replica confirms the read repair of a purged value',
   },

@@ -19,8 +19,8 @@ export const REPLICATION_MUTANTS: readonly Mutant[] = [
   {
     name: 'no-write-back',
     file: 'src/store/node/replication/coordinator.ts',
-    find: 'if (newest !== undefined && this.#settings.readWriteBack)',
-    replace: 'if (newest !== undefined && this.#settings.readWriteBack === undefined)',
+    find: 'if (newest !== undefined && this.#settings.readWriteBack && !isMiss)',
+    replace: 'if (newest !== undefined && this.#settings.readWriteBack === undefined && !isMiss)',
     breaks: 'a read returns what only one replica holds, without read repair',
   },
   {
