@@ -15,4 +15,5 @@ faults:
   - { at: 7900, restart: n2, disk: lost }
 heal: 8000
 converge: 4000
-expect: { ring-agreement: holds }
+# The first two losses are so close that they may take both copies of a write.
+expect: { ring-agreement: holds, acknowledged-writes: unchecked }
