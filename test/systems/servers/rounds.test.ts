@@ -28,6 +28,8 @@ interface Variant {
 const LOST = /^acknowledged-writes/;
 const REDIS = { program: 'redis-server', file: 'redis-keeps-writes' };
 const NO_SYNC = { 'appendfsync always': 'appendfsync no' };
+/** The edits for a workload that has no registers, and so no model of them. */
+const withKind = (kind: string) => ({ registers: kind, ', register: regular': '' });
 const REDIS_REQUESTS = {
   tcp: "tcp: { put: 'SET {key} {value}', read: 'GET {key}' }",
   'redis-cli':
@@ -79,22 +81,22 @@ const VARIANTS: Readonly<Record<string, Variant>> = {
       ];
     }),
   ),
-  'a set in Redis that always syncs passes': { ...REDIS, edits: { registers: 'set' } },
+  'a set in Redis that always syncs passes': { ...REDIS, edits: withKind('set') },
   'a set in Redis that never syncs fails': {
     ...REDIS,
-    edits: { registers: 'set', ...NO_SYNC },
+    edits: { ...withKind('set'), ...NO_SYNC },
     failure: /^set: lost/,
   },
-  'a queue in Redis that always syncs passes': { ...REDIS, edits: { registers: 'queue' } },
+  'a queue in Redis that always syncs passes': { ...REDIS, edits: withKind('queue') },
   'a queue in Redis that never syncs fails': {
     ...REDIS,
-    edits: { registers: 'queue', ...NO_SYNC },
+    edits: { ...withKind('queue'), ...NO_SYNC },
     failure: /^queue: lost/,
   },
-  'locks in Redis that always syncs pass': { ...REDIS, edits: { registers: 'locks' } },
+  'locks in Redis that always syncs pass': { ...REDIS, edits: withKind('locks') },
   'locks in Redis that never syncs fail': {
     ...REDIS,
-    edits: { registers: 'locks', ...NO_SYNC },
+    edits: { ...withKind('locks'), ...NO_SYNC },
     failure: /^fenced-lock/,
   },
   'Sentinel loses writes': {
