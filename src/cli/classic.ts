@@ -10,7 +10,6 @@ import { runPlan } from '../runner/open/run-plan.ts';
 import { loadAll, loadClassicTestcase, type Testcase } from '../runner/open/testcase.ts';
 import type { Paint } from '../runner/report/terminal/paint.ts';
 import { formatSummary, type RunSummary } from '../runner/report/terminal/run.ts';
-import type { Scenario } from '../sim/scenario/scenario.ts';
 import { exitWith } from './exit-with.ts';
 import { DEFAULT_OUT } from './flags.ts';
 import { out } from './output.ts';
@@ -34,6 +33,8 @@ async function runAll({ paths, seed: givenSeed }: PlainRun): Promise<ExitStatus>
     summaries.push(await runGuarded(command, () => runOne(testcase, seed, command, paint)));
     if (testcases.length > 1) out.lines(['']);
   }
+  // The code cache is written only under the flags of the start.
+  setInlining('usual');
   if (testcases.length > 1) out.lines(formatSummary(summaries, paint));
   return getWorstStatus(summaries.map(({ verdict }) => verdict));
 }
@@ -41,7 +42,7 @@ async function runAll({ paths, seed: givenSeed }: PlainRun): Promise<ExitStatus>
 function runOne(testcase: Testcase, seed: number, command: string, paint: Paint): RunSummary {
   // 2. Build the scenario: which nodes start and fail when, and what the clients request.
   const scenario = testcase.build(seed);
-  adjustInlining(scenario);
+  setInlining(scenario.hosts.length <= MAX_SHORT_RUN_NODES ? 'short' : 'usual');
 
   // 3. Simulate it. A log can be larger than memory, so its lines go to the folder and to the grader as they come.
   const folder = join(DEFAULT_OUT, testcase.name, `${seed}`);
@@ -59,9 +60,6 @@ function runOne(testcase: Testcase, seed: number, command: string, paint: Paint)
 const MAX_SHORT_RUN_NODES = 100;
 const INLINED_BYTES = { short: 200, usual: 920 };
 
-function adjustInlining({ hosts }: Scenario): void {
-  // V8 would reject a code cache that was written under other flags than those at the start.
-  if (process.env['ORRERY_WRITE_CODE_CACHE']) return;
-  const bytes = hosts.length <= MAX_SHORT_RUN_NODES ? INLINED_BYTES.short : INLINED_BYTES.usual;
-  setFlagsFromString(`--max-inlined-bytecode-size-cumulative=${bytes}`);
+function setInlining(run: keyof typeof INLINED_BYTES): void {
+  setFlagsFromString(`--max-inlined-bytecode-size-cumulative=${INLINED_BYTES[run]}`);
 }

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, readdirSync, readFileSync, realpathSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { mkdirSync, readdirSync, readFileSync, realpathSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import test from 'ava';
 import { deadLinks } from '../docs/dead-links.ts';
 import { needs } from '../needs.ts';
@@ -39,9 +39,12 @@ redis.write('INCR visits\\r\\n');
 `;
 
 let installed: InstalledPackage;
+/** Before any command has written a code cache. */
+let installedBytes: number;
 
 test.before(() => {
   installed = new InstalledPackage();
+  installedBytes = installed.size();
   installed.write('killed.yaml', KILLED);
   installed.write('counted.yaml', COUNTED);
   installed.write('visitor.js', VISITOR);
@@ -60,7 +63,30 @@ test('the package brings few others', (t) => {
   const packages = installed.packages();
   t.true(packages.includes('orrery-sim'));
   t.true(packages.length <= MAX_PACKAGES, packages.join());
-  t.true(installed.size() <= MAX_BYTES, `${installed.size()} bytes`);
+  t.true(installedBytes <= MAX_BYTES, `${installedBytes} bytes`);
+});
+
+test('the package writes its code cache at first use, and replaces one that is cut off or outdated', (t) => {
+  const bundle = `${installed.folder}/node_modules/orrery-sim/dist/classic.cjs`;
+  const cache = bundle.replace(/cjs$/, `${process.arch}.cache`);
+  const run = () => {
+    const { status, stdout } = installed.run([`${dirname(bundle)}/../testcases/create.conf`]);
+    t.is(status, 0);
+    return { stdout, writtenAt: statSync(cache).mtimeMs };
+  };
+  const first = run();
+  t.deepEqual(run(), first);
+
+  writeFileSync(cache, readFileSync(cache).subarray(0, 100_000));
+  const repaired = run();
+  t.not(repaired.writtenAt, first.writtenAt);
+  t.is(repaired.stdout, first.stdout);
+
+  // The length stays, so V8 alone would go on with the old code.
+  const source = readFileSync(bundle, 'utf8');
+  writeFileSync(bundle, source.replaceAll('copies in this folder', 'COPIES IN THIS FOLDER'));
+  t.regex(run().stdout, /COPIES IN THIS FOLDER/);
+  writeFileSync(bundle, source);
 });
 
 test('no link of the packed manual is dead', (t) => {
