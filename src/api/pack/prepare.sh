@@ -3,10 +3,9 @@
 set -e
 case $(pwd) in
   */_cacache/tmp/git-clone*)
-    # This package is installed on this machine, so it needs no tracer for another processor.
-    make package cross-tracers=
+    # This package stays on this machine, which builds the tracer at first use. Its users need no check of our types.
+    make package own-tracer= cross-tracers= TSC_FLAGS=--noCheck
     node src/api/pack/replace-source-links.mjs
     ;;
-  *) make package ;;
+  *) make package && node src/api/pack/check-tracer.mjs ;;
 esac
-node src/api/pack/check-tracer.mjs
