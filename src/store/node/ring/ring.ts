@@ -162,5 +162,8 @@ function findZones({ ids, seats }: RingMembers): Zones {
 }
 
 function areEqual(a: Int32Array, b: Int32Array): boolean {
-  return a.length === b.length && a.every((value, index) => value === b[index]);
+  // V8 does not inline `every` of a typed array, and each node of a simulation compares all members.
+  let index = 0;
+  while (index < a.length && a[index] === b[index]) index += 1;
+  return index === a.length && index === b.length;
 }

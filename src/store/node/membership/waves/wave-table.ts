@@ -19,7 +19,7 @@ const NODE_ID_LIMIT = 0x10_0000;
 const SPARE_WAVES = 4;
 
 /** Up to this many words, a loop copies faster than `set`, which needs a view of the source. */
-const MAX_LOOP_WORDS = 64;
+const MAX_LOOP_WORDS = 128;
 /** Shared by all nodes of a process, so that the payloads of one tick are close together in memory. */
 const payloads = new WordAllocator(16_384);
 
@@ -93,6 +93,8 @@ export class WaveTable implements MembershipView {
     while ((othersBefore[wordNumber + 1] as number) <= index) wordNumber += 1;
     let membersToSkip = index - (othersBefore[wordNumber] as number);
     let word = this.#othersIn(wordNumber);
+    // Most words have all 32 bits set.
+    if (word === -1) return (32 * wordNumber + membersToSkip) as NodeId;
     // `word & (word - 1)` clears the lowest set bit.
     for (; membersToSkip > 0; membersToSkip -= 1) word &= word - 1;
     return lowestMember(word, wordNumber) as NodeId;
