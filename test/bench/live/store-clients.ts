@@ -71,18 +71,42 @@ function openOrrery(nodes: readonly string[]): StoreClient {
   };
 }
 
-/** Sends Orrery's puts and gets with the very client that calls etcd. */
+/** Sends Orrery's puts, gets and transactions with the very client that calls etcd. */
 export function openOverGrpc(contestant: Contestant): StoreClient {
   const store = openStoreClient(contestant);
-  const methods = loadSync(join(repositoryRoot, 'src/store/server/grpc/store.proto'))['orrery.v1.Store'];
+  const services = loadSync(join(repositoryRoot, 'src/store/server/grpc/store.proto'));
+  const methods = { ...services['orrery.v1.Store'], Transact: services['orrery.v1.Atomic']['Transact'] };
   const { send, close } = openChannels(contestant.ports.map((port) => `127.0.0.1:${port}`));
   const level = 'LINEARIZABLE';
+  const transact = (request: object) =>
+    send<{ committed?: boolean; reads?: { value: string; rev: string }[] }>(methods.Transact, request);
   return {
     ...store,
     put: (key, value) => send(methods['Put'], { key, value: JSON.stringify(value), level }),
     get: (key) => send(methods['Get'], { key, level }),
+    read: (keys) =>
+      Promise.all(
+        keys.map(async (key) => {
+          const { reads: [found] = [] } = await transact({ reads: [key] });
+          return { key, balance: Number(found?.value ?? 0), rev: found?.rev ?? null };
+        }),
+      ),
+    write: async (accounts) => {
+      const checks = accounts.map(({ key, rev }) => ({ key, rev: rev ?? '' }));
+      const puts = accounts.map(({ key, balance }) => ({ key, value: String(balance) }));
+      return (await transact({ checks, puts })).committed === true;
+    },
     close: () => Promise.all([close(), store.close()]),
   };
+}
+
+/** Sends all calls to the member that leads now, which saves etcd a hop. */
+export async function openAtEtcdLeader({ ports }: Contestant): Promise<StoreClient> {
+  for (const port of ports) {
+    const metrics = await (await fetch(`http://127.0.0.1:${port}/metrics`)).text();
+    if (/^etcd_server_is_leader 1$/m.test(metrics)) return openEtcd([`127.0.0.1:${port}`]);
+  }
+  throw new Error('etcd has no leader');
 }
 
 /** By default, the calls go to each address in turn. */

@@ -17,6 +17,7 @@ export const HEADERS = {
   times: line('one after the other', ['mean ms', 'p50', 'p99']),
   etcd: line('ours, then etcd over gRPC', [
     '× etcd',
+    '× leader',
     '/cpu s',
     '/cpu s',
     '/s',
@@ -102,12 +103,11 @@ export function transactionLine(row: TransactionFigures): string {
   ]);
 }
 
-export function etcdLine({ name, ours, etcd }: EtcdComparison): string {
+export function etcdLine({ name, ours, etcd, etcdAtLeader }: EtcdComparison): string {
   const both = (figure: keyof typeof ours, digits: number) =>
     [ours, etcd].map((side) => side[figure].toFixed(digits));
-  const ratio = (ours.perCpuSecond / etcd.perCpuSecond).toFixed(2);
   return line(name, [
-    ratio,
+    ...[etcd, etcdAtLeader].map((side) => (side ? (ours.perCpuSecond / side.perCpuSecond).toFixed(2) : '')),
     ...both('perCpuSecond', 0),
     ...both('perSecond', 0),
     ...both('kilobytes', 1),
