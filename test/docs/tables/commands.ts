@@ -7,6 +7,8 @@ import { code, plain, table } from './table.ts';
 /** How the pages call the program; `$0` and `./Application` in its own texts. */
 const PROGRAM = 'npx orrery';
 const EXAMPLES = 'Examples:';
+/** An example without JSON, an address, a setting or `--` only retells the table of flags. */
+const SHOWS_SYNTAX = /[':=]| -- /;
 
 interface Flag {
   readonly name: string;
@@ -61,7 +63,7 @@ function findHome(flag: Flag): string | undefined {
     ?.name;
 }
 
-function sectionOf({ name, usage, about, flags, examples, epilogue }: Command): string {
+function sectionOf({ name, flags, examples, epilogue }: Command): string {
   const homes = flags.map((flag) => findHome(flag) ?? name);
   const listFlagsAt = (home: string) => flags.filter((_, index) => homes[index] === home);
   const sharedRows = COMMANDS.flatMap(({ name: home }) => {
@@ -69,14 +71,15 @@ function sectionOf({ name, usage, about, flags, examples, epilogue }: Command): 
     return names.length === 0 ? [] : [[names.join(', '), `see [${home}](${anchorOf(home)})`, '']];
   });
   const rows = [...listFlagsAt(name).map(rowOf), ...sharedRows];
-  const shown = examples.map(([line, says]) => [code(line), plain(says)]);
+  const shown = examples
+    .filter(([line]) => flags.length === 0 || SHOWS_SYNTAX.test(line))
+    .map(([line, says]) => [code(line), plain(says)]);
   return [
-    `### ${name}\n\n${code(`${PROGRAM} ${usage}`)}: ${plain(about)}.\n`,
+    `### ${name}\n`,
     ...(rows.length === 0 ? [] : [table(['operand or flag', 'meaning', 'default'], rows)]),
     ...(shown.length === 0 ? [] : [table(['example', 'what it does'], shown)]),
-    ...(epilogue === ''
-      ? []
-      : [epilogue.includes('\n') ? `\`\`\`text\n${epilogue}\n\`\`\`\n` : `${plain(epilogue)}\n`]),
+    // A longer epilogue sums up what other pages say.
+    ...(epilogue === '' || epilogue.includes('\n') ? [] : [`${plain(epilogue)}\n`]),
   ].join('\n');
 }
 

@@ -2,18 +2,30 @@ import { CONTROLLER_ROUTES } from '../../../src/store/server/controller/routes.t
 import { NODE_ROUTES } from '../../../src/store/server/rest/node-routes.ts';
 import { code, plain, table } from './table.ts';
 
-/** What can be asked of a node, as `/openapi.json` has it. */
+/** What can be asked of a node, as `/openapi.json` has it. A text that many responses share stands once. */
 export function routeTable(): string {
-  const rows = Object.entries(NODE_ROUTES).map(([route, { summary, responses }]) => [
+  const routes = Object.entries(NODE_ROUTES).map(([route, { summary, responses }]) => ({
+    route,
+    summary,
+    texts: Object.entries(responses ?? { 200: { description: summary } }).map(([status, { description }]) =>
+      description === summary ? status : `${status} ${plain(description)}`,
+    ),
+  }));
+  const allTexts = routes.flatMap(({ texts }) => texts);
+  const count = (text: string): number => allTexts.filter((other) => other === text).length;
+  const usual = ['400', '413', '501', '503'].flatMap((status) =>
+    allTexts
+      .filter((text) => text.startsWith(status))
+      .sort((a, b) => count(b) - count(a))
+      .slice(0, 1),
+  );
+  const rows = routes.map(({ route, summary, texts }) => [
     code(route),
     plain(summary),
-    Object.entries(responses ?? { 200: { description: summary } })
-      .map(([status, { description }]) =>
-        description === summary ? status : `${status} ${plain(description)}`,
-      )
-      .join('<br>'),
+    texts.map((text) => (usual.includes(text) ? text.slice(0, 3) : text)).join('<br>'),
   ]);
-  return table(['request', 'what it does', 'responses'], rows);
+  const usualRows = usual.map((text) => [text.slice(0, 3), text.slice(4)]);
+  return `${table(['request', 'what it does', 'responses'], rows)}\n${table(['status without a text', 'meaning'], usualRows)}`;
 }
 
 /** Parameters and headers, each with the requests that take it. */
@@ -34,8 +46,15 @@ export function parameterTable(): string {
 }
 
 export function controllerTable(): string {
+  const summaries = new Map(Object.entries(NODE_ROUTES).map(([route, { summary }]) => [route, summary]));
+  const routes = Object.entries(CONTROLLER_ROUTES);
+  const shared = routes.filter(([route, { summary }]) => summaries.get(route) === summary);
+  const own = routes.filter((entry) => !shared.includes(entry));
   return table(
     ['request', 'what it does'],
-    Object.entries(CONTROLLER_ROUTES).map(([route, { summary }]) => [code(route), plain(summary)]),
+    [
+      ...own.map(([route, { summary }]) => [code(route), plain(summary)]),
+      [shared.map(([route]) => code(route)).join(', '), 'The same as [at a node](#requests)'],
+    ],
   );
 }

@@ -71,13 +71,23 @@ function formatDefaults(name: string): string {
 /** Each fault, and below it the fields that it takes. */
 export function faultTable(): string {
   const forms = Object.entries(createEntrySchemas(MAX_HOST_COUNT));
+  const firstFaultByRow = new Map<string, string>();
   const rows = forms.flatMap(([what, { helpText, fieldNames, schema }]) => {
     const [own, ...others] = fieldsOf(createOutline(schema)).filter(({ name }) => !SHARED.includes(name));
     const inner = own === undefined ? [] : belowOf(own, `${what}.`);
     const until = fieldNames.includes('until') ? '; takes `until`' : '';
+    const options = [...inner, ...others.flatMap((field) => rowsOf(field, ''))];
+    // An option is described under the first fault that has it.
+    const repeated = options.filter((row) => firstFaultByRow.has(row.join()));
+    const home = firstFaultByRow.get(repeated[0]?.join() ?? '');
+    const shared = repeated.filter((row) => repeated.length > 1 && firstFaultByRow.get(row.join()) === home);
+    for (const row of options) if (!repeated.includes(row)) firstFaultByRow.set(row.join(), what);
     return [
       [`**${code(what)}**`, plain(helpText) + until, own === undefined ? '' : allowedIn(own), ''],
-      ...[...inner, ...others.flatMap((field) => rowsOf(field, ''))],
+      ...options.filter((row) => !shared.includes(row)),
+      ...(shared.length === 0
+        ? []
+        : [[shared.map(([name]) => name).join(', '), `as for \`${home}\``, '', '']]),
     ];
   });
   return table(HEAD, rows);
