@@ -80,6 +80,17 @@ export class Cache {
     return this.#copies.size;
   }
 
+  /** With `validate`, each copy is usable, since the replicas are asked about it. */
+  countUsableCopies(now: Tick): number {
+    if (this.#parts.settings.cacheCoherence === 'validate') return this.size;
+    return this.#copies.newest(this.size).filter((key) => this.#isFresh(this.#copies.peek(key), now)).length;
+  }
+
+  #isFresh(copy: CachedCopy | undefined, now: Tick): copy is CachedCopy {
+    const date = this.#parts.wallClock.readUnconfirmed(now);
+    return copy !== undefined && now < copy.expiresAt && !isExpired(copy.record, date);
+  }
+
   /**
    * Answers a read from the cache, or starts a query to the replicas. Returns false if the caller must do a
    * normal read instead, because of the consistency level or for lack of replicas.
@@ -89,8 +100,7 @@ export class Cache {
     const { key } = operation;
     if (!canServe(settings.cacheCoherence, operation.level ?? settings.level)) return false;
     const copy = this.#copies.use(key);
-    const date = this.#parts.wallClock.readUnconfirmed(now);
-    const isHit = copy !== undefined && now < copy.expiresAt && !isExpired(copy.record, date);
+    const isHit = this.#isFresh(copy, now);
     this.counts[isHit ? 'hits' : 'misses'] += 1;
     const keysToPrefetch = this.#prefetcher.keysToFetch(key, isHit ? copy : undefined, now);
     if (isHit) this.#replyFromCopy(request, operation, copy, effects);

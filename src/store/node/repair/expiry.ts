@@ -1,5 +1,5 @@
 import type { Key, NodeId } from '../../../base/model/ids.ts';
-import { recordAt, type StoredRecord } from '../../../base/model/record.ts';
+import { isExpired, recordAt, type StoredRecord } from '../../../base/model/record.ts';
 import type { Tick } from '../../../base/model/time.ts';
 import { compareVersion } from '../../../base/model/version.ts';
 import type { WallClock } from '../clock/wall-clock.ts';
@@ -78,6 +78,19 @@ export class Expiry {
         if (start <= this.#clock.read(now)) for (const key of keys) this.#dueKeys.push(key);
     for (const key of this.#dueKeys.splice(-this.#settings.offersAtOnce)) this.#expire(key, now, effects);
     this.schedule(effects);
+  }
+
+  /** Returns the durable values that have expired by `date`, but have no tombstone yet. */
+  listExpired(date: Tick): readonly StoredRecord[] {
+    const expired: StoredRecord[] = [];
+    for (const [start, keys] of this.#keysByInterval) {
+      if (start > date) continue;
+      for (const key of keys) {
+        const record = this.#store.log.state.records.get(key);
+        if (record !== undefined && isExpired(record, date)) expired.push(record);
+      }
+    }
+    return expired;
   }
 
   #track(record: StoredRecord | undefined): void {

@@ -1,6 +1,10 @@
-import { fetchStatuses, getFromAnyNode } from './node-requests.ts';
+import { HTTP_TIMEOUT_MS } from '../http-client.ts';
+import { fetchStatuses } from './node-requests.ts';
 import type { WorkerState } from './worker.ts';
 import type { ControllerOptions, WorkerPool } from './worker-pool.ts';
+
+/** During a change of the ring, a node first waits for the ring leader, which may be paused. */
+const RING_TIMEOUT_MS = 2 * HTTP_TIMEOUT_MS;
 
 /** The `status` that `GET /status` reports for each state of a worker. */
 const STATUS_BY_STATE: Readonly<Record<WorkerState, string>> = {
@@ -21,6 +25,7 @@ export function describeWorkers({ workers, upWorkers, replicas }: WorkerPool) {
       status: STATUS_BY_STATE[worker.state],
       starts: worker.startCount,
       pid: worker.pid ?? null,
+      leaving: worker.isLeaving,
     })),
   };
 }
@@ -41,15 +46,22 @@ export async function* readClusterEvents(
   pool: WorkerPool,
   options: Pick<ControllerOptions, 'replayIncident'>,
 ): AsyncGenerator<readonly [event: string, value: unknown]> {
-  const ring = await getFromAnyNode(pool, '/ring');
+  const workers = describeWorkers(pool);
+  const faults = pool.faults.recentFaults(Date.now());
+  const nodes = await fetchStatuses(pool, '?ranges=true');
+  // The ring comes from a node that has just answered, and that knows the newest one.
+  const [guide] = nodes
+    .flatMap(({ address, status }) => (status?.epoch ? { address, epoch: status.epoch.number } : []))
+    .sort((a, b) => b.epoch - a.epoch);
+  const ring =
+    guide && (await pool.httpClient.request('GET', guide.address, '/ring', { timeoutMs: RING_TIMEOUT_MS }));
   const clusterUpdate = {
-    ...describeWorkers(pool),
+    ...workers,
     ring: ring?.status === 200 ? JSON.parse(ring.body) : null,
-    faults: pool.faults.recentFaults(Date.now()),
+    faults,
     replays_faults: options.replayIncident !== undefined,
   };
   yield ['cluster_update', clusterUpdate];
-  const nodes = await fetchStatuses(pool);
   const keyCounts = nodes.map(({ status, ...node }) => ({ ...node, keys: status?.keys ?? null }));
   yield ['data_update', { nodes: keyCounts }];
   yield ['node_update', { nodes }];

@@ -36,14 +36,14 @@ interface NodeStatus {
   readonly node_id: number | null;
   readonly address: string;
   /** The body of the node's `GET /status`, or null if it did not respond. */
-  readonly status: { readonly keys: number } | null;
+  readonly status: { readonly keys: number; readonly epoch: { readonly number: number } | null } | null;
 }
 
 /** Fetches the status of every node, in the order of the pool's workers. */
-export function fetchStatuses(pool: WorkerPool): Promise<readonly NodeStatus[]> {
+export function fetchStatuses(pool: WorkerPool, query = ''): Promise<readonly NodeStatus[]> {
   const fetchStatus = async (worker: Worker): Promise<NodeStatus> => {
     const identity = { node_id: worker.nodeId ?? null, address: worker.address };
-    const response = await getFromNode(pool, worker, '/status');
+    const response = await getFromNode(pool, worker, `/status${query}`);
     return { ...identity, status: response?.status === 200 ? JSON.parse(response.body) : null };
   };
   return Promise.all(pool.workers.map(fetchStatus));

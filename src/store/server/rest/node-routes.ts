@@ -21,6 +21,7 @@ import { jsonReply, sendPieces } from './reply.ts';
 import { parseRemovalMode, type RingChanges } from './ring-changes.ts';
 import type { Route } from './route-table.ts';
 import {
+  countKeysByRange,
   describeNodes,
   describeStatus,
   dumpRecords,
@@ -28,6 +29,7 @@ import {
   handlePartition,
   handleReady,
   handleRing,
+  requireCore,
 } from './status-routes.ts';
 
 /** The parts of a node that route handlers use. */
@@ -70,9 +72,13 @@ export const NODE_ROUTES: Readonly<Record<string, Route<NodeContext>>> = {
     handle: ({ node, getWarnings }) => handleReady(node, getWarnings()),
   },
   'GET /status': {
-    summary: 'State of this node, and the members that it sees',
-    handle: ({ node, configuration, metrics }) =>
-      jsonReply({ ...describeStatus(node, configuration), requests: metrics.requests }),
+    summary:
+      'State of this node, and the members that it sees; `?ranges=true` counts its keys by replica set',
+    handle: async ({ node, configuration, metrics }, { query }) => {
+      const isCounted = new QueryParameters(query, 'any').getSwitch('ranges');
+      const ranges = isCounted ? await countKeysByRange(node) : undefined;
+      return jsonReply({ ...describeStatus(node, configuration), requests: metrics.requests, ranges });
+    },
   },
   'GET /nodes': {
     summary: 'Members and owners of the ring, with their addresses and health',
@@ -107,11 +113,18 @@ export const NODE_ROUTES: Readonly<Record<string, Route<NodeContext>>> = {
         'maximum number of keys; 100 by default if `key` is given',
       ),
     ],
-    handle: ({ node }, { query, response }) =>
-      sendPieces(
-        response,
-        dumpRecords(node, query === '' ? undefined : new QueryParameters(query, ['key', 'limit'])),
-      ),
+    handle: ({ node }, { query, response }) => {
+      const filter = query === '' ? undefined : new QueryParameters(query, ['key', 'limit']);
+      if (filter !== undefined) requireCore(node);
+      return sendPieces(response, dumpRecords(node, filter));
+    },
+  },
+  'GET /debug/keys': {
+    summary: 'Keys stored on this node, with their versions; takes `prefix`, `cursor` and `limit` like `/kv`',
+    handle: ({ node }, { query }) => {
+      const { prefix, cursorKey, limit } = new QueryParameters(query, ['prefix', 'cursor', 'limit']);
+      return jsonReply(requireCore(node).scanKeys({ prefix, after: cursorKey, limit }, node.now));
+    },
   },
   'GET /metrics': {
     summary: 'Metrics for Prometheus',

@@ -1,0 +1,90 @@
+import { must } from '../../../base/lib/assert.ts';
+import type { NodeId } from '../../../base/model/ids.ts';
+import type { StoredRecord } from '../../../base/model/record.ts';
+import { isReserved } from '../../../base/model/reserved-keys.ts';
+import type { IndexedState } from '../durability/indexed-state.ts';
+import { computeChange, SLICES, sliceOfKey } from '../repair/hash-tree.ts';
+import type { Ring } from '../ring/ring.ts';
+
+/** The values that a node holds in one range: all arcs of the ring that have the same replicas. */
+export interface RangeCount {
+  /** In ascending order. */
+  readonly replicas: readonly NodeId[];
+  /** Without the cells of transactions and locks. */
+  keys: number;
+  /** The XOR of the hashes of all keys and versions, cells included. Replicas that agree have the same. */
+  digest: number;
+}
+
+/**
+ * Counts a node's values by ranges of the ring, so that the dashboard can compare replicas without listing keys.
+ * The records are scanned once for each ring. After that, each change of a record updates its range.
+ */
+export class KeyCensus {
+  readonly #self: NodeId;
+  readonly #replicaCount: number;
+  readonly #state: IndexedState;
+  readonly #ranges = new Map<string, RangeCount>();
+  #rangeByArc: readonly RangeCount[] = [];
+  #ring: Ring | undefined;
+  /** The slices below this number are counted. */
+  #scannedSliceCount = 0;
+
+  constructor(self: NodeId, replicaCount: number, state: IndexedState) {
+    this.#self = self;
+    this.#replicaCount = replicaCount;
+    this.#state = state;
+    state.addListener(
+      (key, before, after) => {
+        if (sliceOfKey(key) >= this.#scannedSliceCount) return;
+        this.#count(before, -1);
+        this.#count(after, 1);
+      },
+      () => this.#reset(undefined),
+    );
+  }
+
+  /** Scans about `maxKeys` more keys. Returns whether the counts are complete. */
+  scan(ring: Ring, maxKeys: number): boolean {
+    if (ring !== this.#ring) this.#reset(ring);
+    for (let count = 0; this.#scannedSliceCount < SLICES && count < maxKeys; this.#scannedSliceCount += 1) {
+      const keys = this.#state.getSlices().getKeys(this.#scannedSliceCount);
+      for (const key of keys) this.#count(this.#state.records.get(key), 1);
+      count += keys.length;
+    }
+    return this.#scannedSliceCount === SLICES;
+  }
+
+  /**
+   * Returns the ranges of which this node is a replica or holds keys. `scan` must have returned true.
+   * @param expired stored values to leave out
+   */
+  listRanges(expired: readonly StoredRecord[]): readonly RangeCount[] {
+    for (const record of expired) this.#count(record, -1);
+    const ranges = [...this.#ranges.values()]
+      .filter(({ replicas, keys }) => keys > 0 || replicas.includes(this.#self))
+      .map((range) => ({ ...range }));
+    for (const record of expired) this.#count(record, 1);
+    return ranges;
+  }
+
+  #reset(ring: Ring | undefined): void {
+    this.#ring = ring;
+    this.#scannedSliceCount = 0;
+    this.#ranges.clear();
+    if (ring === undefined) return;
+    this.#rangeByArc = Array.from({ length: ring.arcCount }, (_, arc) => {
+      const replicas = [...ring.preferenceListOfArc(arc, this.#replicaCount)].sort((a, b) => a - b);
+      const range = this.#ranges.get(replicas.join()) ?? { replicas, keys: 0, digest: 0 };
+      this.#ranges.set(replicas.join(), range);
+      return range;
+    });
+  }
+
+  #count(record: StoredRecord | undefined, sign: 1 | -1): void {
+    if (this.#ring === undefined || record === undefined || record.value === null) return;
+    const range = must(this.#rangeByArc[this.#ring.findArc(record.key)], 'the range of a key');
+    if (!isReserved(record.key)) range.keys += sign;
+    range.digest ^= computeChange(record.key, undefined, record.version).high;
+  }
+}
