@@ -9,6 +9,7 @@ import { benchCheck } from './check.ts';
 import { benchCheckFiles } from './check-files.ts';
 import { benchColdStart } from './cold-start.ts';
 import { benchCorpus } from './corpus.ts';
+import { benchDashboard } from './dashboard.ts';
 import { benchDecoding } from './decoding.ts';
 import { benchFirstFinding } from './first-finding.ts';
 import { BenchHistory } from './history.ts';
@@ -53,6 +54,7 @@ const BENCHMARKS: Readonly<
   levels: benchLevels,
   memory: benchMemory,
   page: benchPage,
+  dashboard: benchDashboard,
   pace: benchPace,
   starts: benchStarts,
   broadcast: benchBroadcast,

@@ -21,15 +21,14 @@ inBrowser(
     t.timeout(2 * PATIENCE.timeout);
     const { page, complaints } = await openAt(`${cluster.controller}/`);
     await green(page, SIZE);
-    const red = cards(page, '[data-card="3"][data-node-state="gone"]');
-    await Promise.all([red.waitFor(PATIENCE), cluster.kill([3])]);
-    await green(page, SIZE);
-    t.regex((await cards(page, '[data-card="3"]').textContent()) ?? '', /started 2 times/);
-    const gone = cards(page, '[data-card="2"][data-node-state="gone"]').waitFor(PATIENCE);
+    const restarted = (node: number) =>
+      cards(page, `[data-card="${node}"]`).filter({ hasText: 'started 2 times' }).waitFor(PATIENCE);
+    await cluster.kill([3]);
+    await restarted(3);
     await page.getByRole('button', { name: 'Kill n2' }).click();
     await page.locator('[data-confirm-dialog]', { hasText: 'even without a sync' }).waitFor();
     await page.locator('[data-confirm-button]').click();
-    await gone;
+    await restarted(2);
     await green(page, SIZE);
     t.deepEqual(complaints, []);
     await page.close();
@@ -61,7 +60,7 @@ inBrowser(
       .filter({ hasText: /[1-9]\d* hints/ })
       .first()
       .waitFor(PATIENCE);
-    // What it said last of the others: then nobody was suspected.
+    // A node that does not answer has no opinion.
     await cards(page, '[data-card="3"]').locator('.summary-button').click();
     await page.locator('svg [data-node="3"]:not([aria-label*="suspected"])').waitFor(PATIENCE);
     await page.getByRole('button', { name: 'Continue n3' }).click();
@@ -85,7 +84,7 @@ inBrowser('is my data safe? the page says so while two nodes are paused, killed 
   await put(page, 'greeting', 'hello');
   await page.locator('[data-holders]', { hasText: `3 of ${SIZE} nodes have it` }).waitFor(PATIENCE);
   const safety = page.locator('[data-safety]');
-  await safety.getByText(/^(All \d+ keys are|greeting is) safe$/).waitFor(PATIENCE);
+  await safety.getByText(/^(All \d+ keys are|The only key is) safe$/).waitFor(PATIENCE);
   const names = await cards(page, '[data-has-key="true"]').evaluateAll((found) =>
     found.map((card) => card.getAttribute('data-card')),
   );
@@ -123,7 +122,7 @@ inBrowser('is my data safe? the page says so while two nodes are paused, killed 
   await page.getByRole('button', { name: `Kill n${second}` }).click();
   await page.locator('[data-confirm-button]').click();
   await green(page, SIZE);
-  await safety.getByText(/^(All \d+ keys are|greeting is) safe$/).waitFor(PATIENCE);
+  await safety.getByText(/^(All \d+ keys are|The only key is) safe$/).waitFor(PATIENCE);
   await page.locator('[data-holders]', { hasText: `3 of ${SIZE} nodes have it` }).waitFor(PATIENCE);
   t.regex(
     (await page.locator('[data-hour]').getAttribute('aria-label')) ?? '',

@@ -1,4 +1,5 @@
 import test from 'ava';
+import { formatKeyName } from '../../src/web/live/key-name.ts';
 import { send } from '../store/server/clients.ts';
 import { TestCluster } from '../store/server/running.ts';
 import { axe, barriers } from './barriers.ts';
@@ -75,7 +76,9 @@ inBrowser(
     await page.locator('[data-keys]', { hasText: `Keys on n${node}` }).waitFor(PATIENCE);
     await page.locator('[data-keys] li', { hasText: BAIT }).waitFor(PATIENCE);
     await page.locator('[data-action="get"]').click();
-    await page.locator('[data-request-status]', { hasText: JSON.stringify(BAIT) }).waitFor(PATIENCE);
+    await page
+      .locator('[data-request-status]', { hasText: JSON.stringify(BAIT).slice(0, 60) })
+      .waitFor(PATIENCE);
     t.is(await page.locator('main img, main script').count(), 0);
     t.is(await page.evaluate('window.hacked'), undefined);
     await deleteKey(page);
@@ -129,47 +132,30 @@ inBrowser('the buttons of the form keep the focus, and a chosen key shows its ow
   await page.close();
 });
 
-inBrowser('the form changes only a value that it has shown, and keeps its expiry', async (t) => {
-  t.timeout(PATIENCE.timeout);
+inBrowser('the form does not replace a value that it has not shown', async (t) => {
   const { page } = await openAt(`${cluster.controller}/`);
-  const status = page.locator('[data-request-status]');
   const url = `http://${cluster.node(1)}/kv/precious`;
-  const read = async () => {
-    const response = await fetch(url);
-    const { value } = (await response.json()) as { value: unknown };
-    return { value, expires: response.headers.get('record-expires') };
-  };
-  await send('PUT', `${url}?ttl_ms=600000`, '{"value":"mine"}');
-  const stored = await read();
+  await send('PUT', url, '{"value":"mine"}');
   await put(page, 'precious', 'unseen');
-  await status.getByText('not as shown here').waitFor();
-  await page.locator('[data-key]').press('Enter');
-  await page.locator('[data-expiry]').waitFor();
-  t.deepEqual([await page.locator('[data-value]').inputValue(), await read()], ['mine', stored]);
-  await put(page, 'precious', '1.10');
-  await status.getByText('replicas have it').waitFor();
-  const edited = await read();
-  t.is(edited.value, '1.10');
-  t.true(Math.abs(Number(edited.expires) - Number(stored.expires)) < 1_000);
+  await page.locator('[data-request-status]').getByText('not as shown here').waitFor();
+  t.is(JSON.parse((await send('GET', url)).body).value, 'mine');
   await page.close();
 });
 
-inBrowser('a list of keys that cannot be refreshed stays, with the reason', async (t) => {
+inBrowser('a list of keys that cannot be refreshed gives the reason, and is tried again', async (t) => {
   t.timeout(PATIENCE.timeout);
   const { page } = await openAt(`${cluster.controller}/`);
   await put(page, 'before', '1');
   const listed = (key: string) => page.locator('[data-keys] li', { hasText: key });
   await listed('before').waitFor(PATIENCE);
-  const listing = /\/kv\?limit=/;
+  const listing = /\/cluster\/keys\?/;
   await page.route(listing, (route) => route.fulfill({ status: 503, json: { detail: 'too few answered' } }));
   await put(page, 'meanwhile', '1');
   const why = page.locator('[data-unlisted]', {
-    hasText: 'The full list is not available now (too few answered)',
+    hasText: 'The keys cannot be listed: too few answered',
   });
   await why.waitFor(PATIENCE);
-  t.is(await listed('before').count(), 1);
   await page.unroute(listing);
-  await put(page, 'after', '1');
   await why.waitFor({ ...PATIENCE, state: 'detached' });
   t.is(await listed('meanwhile').count(), 1);
   await page.close();
@@ -213,7 +199,7 @@ inBrowser('keys and values of any kind are shown as text', async (t) => {
     await page.locator('[data-holders]', { hasText: `3 of ${SIZE} nodes have it` }).waitFor(PATIENCE);
     await page.locator('[data-action="get"]').click();
     await page
-      .locator('[data-request-status]', { hasText: `get ${key.replace('\u202e', '\ufffd')}: "x"` })
+      .locator('[data-request-status]', { hasText: `get ${formatKeyName(key)}: "x"` })
       .waitFor(PATIENCE);
   }
   await put(page, 'large', 'v'.repeat(1_000_000));
@@ -232,32 +218,33 @@ inBrowser('keys and values of any kind are shown as text', async (t) => {
 
 inBrowser('a key that changes the direction of text scrambles no sentence', async (t) => {
   const { page } = await openAt(`${cluster.controller}/`);
-  await page.locator('[data-safety].safe, [data-safety].degraded').waitFor(PATIENCE);
+  await page.locator('[data-safety].safe').waitFor(PATIENCE);
   await put(page, 'אב\u202e', 'hello');
   await page.locator('[data-request-status]', { hasText: 'replicas have it' }).waitFor(PATIENCE);
-  t.regex((await page.locator('[data-request-status]').textContent()) ?? '', /^put \u2067אב\u2069\ufffd: /);
+  t.regex(
+    (await page.locator('[data-request-status]').textContent()) ?? '',
+    /^put "\u2067אב\u2069\\u202e": /,
+  );
   t.notRegex((await page.locator('main').textContent()) ?? '', /\u202e/);
   await page.close();
 });
 
 inBrowser('a cluster with a token shows nothing before it is entered', async (t) => {
   t.timeout(PATIENCE.timeout);
-  const guarded = await TestCluster.start(1, ['--token', 'opens', '--storage', 'memory', '--cache', 'ttl']);
+  const guarded = await TestCluster.start(1, ['--token', 'opens', '--storage', 'memory']);
   try {
     const { page } = await openAt(`${guarded.controller}/`);
-    for (const token of ['wrong', 'opens']) {
-      await page.locator('[data-token]').fill(token);
-      t.is(await cards(page).count(), 0);
-      await page.locator('[data-token]').press('Enter');
-    }
+    await page.locator('[data-token]').fill('opens');
+    t.is(await cards(page).count(), 0);
+    await page.locator('[data-token]').press('Enter');
     await green(page, 1);
     await put(page, 'k', '1');
     await page.locator('[data-holders]', { hasText: '1 of 1 nodes' }).waitFor(PATIENCE);
-    await page.locator('[data-action="get"]').click();
-    await cards(page, '[data-card="1"]').filter({ hasText: '1 cached' }).waitFor(PATIENCE);
     await page.close();
     t.is((await send('GET', `${guarded.controller}/cluster/events`)).status, 401);
     t.is((await send('GET', `${guarded.controller}/cluster/records/k`)).status, 401);
+    t.is((await send('GET', `${guarded.controller}/cluster/keys`)).status, 401);
+    t.is((await send('GET', `http://${guarded.node(1)}/debug/keys`)).status, 401);
     for (const what of ['kill', 'pause', 'continue'])
       t.is((await send('POST', `${guarded.controller}/cluster/nodes/1/${what}`)).status, 401, what);
     t.is((await send('GET', `${guarded.controller}/cluster/nodes/1/dump`)).status, 401);

@@ -1,4 +1,5 @@
-import type { ClusterUpdate, NodeStatus, ProcessInfo } from './updates.ts';
+import { joinWithAnd } from '../../base/lib/words.ts';
+import type { ClusterState, ClusterUpdate, NodeStatus, ProcessInfo, RingInfo } from './updates.ts';
 
 /** The view model of one node of a live cluster, rendered as a card and as a node on the ring. */
 export interface NodeCard {
@@ -8,13 +9,15 @@ export interface NodeCard {
   readonly pid: number | undefined;
   /** How many times the node's process has been started. */
   readonly startCount: number;
-  /** `gone` means that the process has exited. It is shown briefly even after an immediate restart. */
-  readonly nodeState: 'up' | 'paused' | 'gone' | 'starting';
-  /** The node's role in the ring; undefined if it has none. */
+  /** A `silent` node runs but does not reply. The process of a node that is `gone` has exited. */
+  readonly nodeState: 'up' | 'paused' | 'silent' | 'gone' | 'recovering' | 'starting';
+  /** The node's role in the ring; undefined if it has none. It is `leaving` from the request to remove it. */
   readonly ringRole: 'owner' | 'joining' | 'leaving' | undefined;
+  /** The nodes without which it cannot finish joining or leaving. */
+  readonly waitsFor: readonly number[];
   /** The fraction of the ring that the node owns, from 0 to 1. */
   readonly share: number | undefined;
-  /** The latest status that the node reported. */
+  /** Undefined unless the node is up. */
   readonly reportedStatus: NodeStatus | undefined;
   /** The nodes that suspect this node or have removed it. Empty unless this node is an owner. */
   readonly suspectedBy: readonly number[];
@@ -22,52 +25,54 @@ export interface NodeCard {
   readonly isBehind: boolean;
 }
 
-/**
- * Builds a card for each node from the controller's process list and the statuses that the nodes report.
- * @param statuses node statuses by address
- * @param recentlyExited the addresses whose process has just exited
- */
-export function createCards(
-  { nodes, ring }: ClusterUpdate,
-  statuses: ReadonlyMap<string, NodeStatus>,
-  recentlyExited: ReadonlySet<string>,
-): readonly NodeCard[] {
-  const newestEpoch = Math.max(0, ...[...statuses.values()].map(({ epoch }) => epoch?.number ?? 0));
-  const onlineStatuses = nodes.flatMap(({ address, status }) =>
-    status === 'online' ? (statuses.get(address) ?? []) : [],
-  );
+/** Builds a card for each node from the controller's process list and the statuses that the nodes report. */
+export function createCards({ update: { nodes, ring }, statuses }: ClusterState): readonly NodeCard[] {
+  const getState = (info: ProcessInfo) => getNodeState(info, statuses.get(info.address));
+  const upStatuses = nodes.flatMap((info) => (getState(info) === 'up' && statuses.get(info.address)) || []);
   return nodes.map((processInfo) => {
-    const { node_id: id, address, starts: startCount, pid } = processInfo;
-    const reportedStatus = statuses.get(address);
+    const { node_id: id, address, starts: startCount, pid, leaving } = processInfo;
+    const nodeState = getState(processInfo);
+    const reportedStatus = nodeState === 'up' ? statuses.get(address) : undefined;
     const member = ring?.members.find((candidate) => candidate.node_id === id);
+    const ringRole = leaving ? 'leaving' : member?.state;
+    const awaited = nodeState === 'up' || id === null ? (ring?.pending?.waiting_for ?? []) : [id];
     // A node that is missing from another's member list has been removed by it.
-    const suspectingNodes = onlineStatuses.filter(
-      ({ members }) =>
-        member?.state === 'owner' &&
-        !members.some((candidate) => candidate.node_id === id && candidate.status === 'alive'),
-    );
+    const suspecting = upStatuses.filter((status) => member?.state === 'owner' && !seesAlive(status, id));
     return {
       address,
       startCount,
       reportedStatus,
+      nodeState,
+      ringRole,
       node: id ?? undefined,
       pid: pid ?? undefined,
-      nodeState: getNodeState(processInfo, recentlyExited),
-      ringRole: member?.state,
+      waitsFor: ringRole === 'joining' || ringRole === 'leaving' ? awaited : [],
       share: member?.share,
-      suspectedBy: suspectingNodes.map(({ node_id }) => node_id),
-      isBehind: reportedStatus?.epoch != null && reportedStatus.epoch.number < newestEpoch,
+      suspectedBy: suspecting.map(({ node_id }) => node_id),
+      isBehind: reportedStatus?.epoch != null && reportedStatus.epoch.number < (ring?.epoch ?? 0),
     };
   });
 }
 
+function seesAlive({ members }: NodeStatus, node: number | null): boolean {
+  return members.some(({ node_id: id, status }) => id === node && status === 'alive');
+}
+
 function getNodeState(
-  { node_id: id, address, status }: ProcessInfo,
-  recentlyExited: ReadonlySet<string>,
+  { node_id: id, status: processStatus, pid }: ProcessInfo,
+  status: NodeStatus | undefined,
 ): NodeCard['nodeState'] {
   if (id === null) return 'starting';
-  if (status === 'offline' || recentlyExited.has(address)) return 'gone';
-  return status === 'paused' ? 'paused' : 'up';
+  if (processStatus === 'offline') return pid === null ? 'gone' : 'recovering';
+  if (processStatus === 'paused') return 'paused';
+  if (status === undefined) return 'silent';
+  // A node of 0.12.0 does not say whether it is recovering.
+  return (status.recovering ?? (status.status !== 'ready' && status.keys === 0)) ? 'recovering' : 'up';
+}
+
+/** Returns the members of the ring that this controller does not run, and so cannot ask. */
+export function findForeignMembers({ nodes, ring }: ClusterUpdate): RingInfo['members'] {
+  return ring?.members.filter((member) => nodes.every(({ node_id: id }) => id !== member.node_id)) ?? [];
 }
 
 /** A node that still owns part of the ring although no process runs as that node. */
@@ -76,23 +81,19 @@ export interface LostOwner {
   readonly share: number;
 }
 
-/** Returns the ring owners that have no process; none while a process starts, which could be one of them. */
-export function findLostOwners({ nodes, ring }: ClusterUpdate): readonly LostOwner[] {
-  const nodeIds = new Set(nodes.map(({ node_id: id }) => id));
-  if (ring === null || nodeIds.has(null)) return [];
-  return ring.members.flatMap(({ node_id: node, state, share }) =>
-    state === 'owner' && !nodeIds.has(node) ? [{ node, share }] : [],
+/**
+ * Returns the ring owners that have no process here, and that no node sees alive elsewhere. There are none while a
+ * process starts, which could be one of them.
+ */
+export function findLostOwners({ update, statuses }: ClusterState): readonly LostOwner[] {
+  if (update.nodes.some(({ node_id: id }) => id === null)) return [];
+  const isAlive = (node: number) => [...statuses.values()].some((status) => seesAlive(status, node));
+  return findForeignMembers(update).flatMap(({ node_id: node, state, share }) =>
+    state === 'owner' && !isAlive(node) ? [{ node, share }] : [],
   );
 }
 
-/** Returns the addresses whose process is offline or has been restarted since the previous update. */
-export function findExitedProcesses(
-  previousUpdate: ClusterUpdate | undefined,
-  { nodes }: ClusterUpdate,
-): readonly string[] {
-  return nodes.flatMap(({ address, status, starts, node_id: id }) => {
-    const previous = previousUpdate?.nodes.find((node) => node.address === address);
-    const wasRestarted = previous !== undefined && previous.starts < starts;
-    return id !== null && (status === 'offline' || wasRestarted) ? [address] : [];
-  });
+/** Formats node IDs as a sorted list, such as `n2 and n3`. */
+export function formatNodeList(nodes: readonly number[]): string {
+  return joinWithAnd([...nodes].sort((a, b) => a - b).map((node) => `n${node}`));
 }

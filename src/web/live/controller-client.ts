@@ -1,5 +1,7 @@
 import { tryParseJson } from '../../base/lib/json.ts';
+import { majorityOf } from '../../base/lib/numbers.ts';
 import { parseTypedValue } from '../../base/lib/typed-value.ts';
+import { formatNodeList, type NodeCard } from './card.ts';
 
 /** An HTTP response from the controller. Status 0 means that the request failed without a response. */
 export interface ControllerResponse {
@@ -73,4 +75,23 @@ export function describeFailure({ status, text }: ControllerResponse): string {
   if (status === 0) return 'the controller does not answer; what was asked may have happened';
   const { detail } = (tryParseJson(text) ?? {}) as { readonly detail?: unknown };
   return typeof detail === 'string' ? detail : `status ${status}`;
+}
+
+/**
+ * Explains a failed request for a key. The server's error lists every possible cause, so a more specific
+ * message is used when the page knows that the key's replicas have no majority.
+ */
+export function describeKeyFailure(
+  response: ControllerResponse,
+  replicas: readonly number[],
+  cards: readonly NodeCard[],
+): string {
+  const absent = replicas.filter((id) =>
+    cards.some(({ node, nodeState }) => node === id && nodeState !== 'up'),
+  );
+  const { outcome } = (tryParseJson(response.text) ?? {}) as { readonly outcome?: 'failed' | 'unknown' };
+  const hasMajority = absent.length === 0 || replicas.length - absent.length >= majorityOf(replicas.length);
+  if (outcome === undefined || hasMajority) return describeFailure(response);
+  const effect = outcome === 'failed' ? 'nothing was changed' : 'it may still take effect';
+  return `it needs a majority of the ${replicas.length} replicas, and got no reply from ${formatNodeList(absent)}; ${effect}; retry when they are back`;
 }

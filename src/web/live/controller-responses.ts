@@ -2,10 +2,10 @@
 
 /** `GET /ring/arcs`: the hash ring as one node sees it. An arc is the range between two tokens. */
 export interface ArcsResponse {
-  readonly addresses: readonly (string | null)[];
+  readonly node_ids: readonly number[];
   /** The end position of each arc. */
   readonly tokens: readonly number[];
-  /** The owner of each arc, as an index into `addresses`. */
+  /** The owner of each arc, as an index into `node_ids`. */
   readonly owners: readonly number[];
 }
 
@@ -18,12 +18,6 @@ export interface RecordsResponse {
   readonly unanswered_node_ids: readonly number[];
 }
 
-/** `GET /partition/{key}`: the replicas of a key. */
-export interface PartitionResponse {
-  /** Primary first. */
-  readonly replica_node_ids: readonly number[];
-}
-
 export interface KeyRecord {
   readonly node_id: number;
   readonly version: string;
@@ -33,12 +27,11 @@ export interface KeyRecord {
   readonly length?: number;
 }
 
-/** `GET /kv`: the keys of the cluster. */
+/** `GET /cluster/keys`: a page of the keys that the nodes hold. */
 export interface KeysResponse {
-  readonly keys: readonly string[];
-}
-
-/** `GET /cluster/nodes/{id}/dump`: the data stored on one node. */
-export interface DumpResponse {
-  readonly data: Readonly<Record<string, unknown>>;
+  /** `node_ids` are the nodes that have the newest value. */
+  readonly keys: readonly { readonly key: string; readonly node_ids: readonly number[] }[];
+  readonly unanswered_node_ids: readonly number[];
+  /** Absent on the last page. */
+  readonly cursor?: string;
 }

@@ -1,4 +1,4 @@
-import type { ClusterUpdate, NodeStatus } from './updates.ts';
+import type { ClusterState, ClusterUpdate } from './updates.ts';
 
 /**
  * A pause or exit of a node's process in a live cluster, with the times at which the cluster detected it and
@@ -21,13 +21,6 @@ export interface Fault {
 
 /** A fault counts as observed if the page learned of it within this time. */
 const MAX_OBSERVATION_DELAY_SECONDS = 3;
-
-/** The latest reports from the controller and the nodes. */
-export interface ClusterState {
-  readonly update: ClusterUpdate;
-  /** Node statuses by address. */
-  readonly statuses: ReadonlyMap<string, NodeStatus>;
-}
 
 /**
  * Returns the faults of the last hour, newest first. The controller reports only when a fault began and

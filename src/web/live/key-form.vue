@@ -6,13 +6,15 @@ import { computed, ref } from 'vue';
 import { stringifyDeep } from '../../base/lib/json.ts';
 import { formatTypedValue } from '../../base/lib/typed-value.ts';
 import { formatCount } from '../../base/lib/words.ts';
+import { shorten } from '../../sim/trace/format/name.ts';
 import type ConfirmDialog from '../controls/confirm-dialog.vue';
 import SteadyButton from '../controls/steady-button.vue';
+import { makeLegible } from '../style/legible.ts';
 import LegibleText from '../style/legible-text.vue';
 import type { NodeCard } from './card.ts';
 import type { ControllerClient, ControllerResponse } from './controller-client.ts';
-import { encodeKey, formatValueBody, isAddressable } from './controller-client.ts';
-import { describeKeyFailure } from './describe-safety.ts';
+import { describeKeyFailure, encodeKey, formatValueBody, isAddressable } from './controller-client.ts';
+import { formatKeyName } from './key-name.ts';
 
 const props = defineProps<{
   controller: ControllerClient;
@@ -31,13 +33,18 @@ interface ShownValue {
   readonly expires: number | undefined;
 }
 
-const MAX_SHOWN_LENGTH = 2_000;
+const MAX_SHOWN_LENGTH = 80;
+const MAX_VALUE_ROWS = 8;
+const CHARACTERS_PER_ROW = 30;
 const RANDOM_KEY_COUNT = 20;
 
 const key = ref('greeting');
 const value = ref('hello');
 const lastShown = ref<ShownValue>();
 const shown = computed(() => (lastShown.value?.key === key.value ? lastShown.value : undefined));
+const valueRows = computed(() =>
+  Math.min(MAX_VALUE_ROWS, Math.ceil(value.value.length / CHARACTERS_PER_ROW) || 1),
+);
 const message = ref('');
 const isBusy = ref(false);
 
@@ -47,6 +54,8 @@ function choose(chosenKey: string): void {
   void getKey();
 }
 defineExpose({ choose });
+
+const formatName = (keyName: string) => shorten(formatKeyName(keyName), MAX_SHOWN_LENGTH);
 
 /** Runs an operation with the buttons disabled, and shows the text that it returns in the status line. */
 async function runWithStatus(label: string, operation: () => Promise<string>) {
@@ -79,7 +88,7 @@ async function requestKey(
     return;
   }
   emit('select', keyName);
-  await runWithStatus(`${method.toLowerCase()} ${keyName}`, async () => {
+  await runWithStatus(`${method.toLowerCase()} ${formatName(keyName)}`, async () => {
     const response = await props.controller.request(
       method,
       `/kv/${encodeKey(keyName)}${query}`,
@@ -123,9 +132,20 @@ function putKey(): Promise<void> {
   });
 }
 
+/** Shift+Enter inserts a line break. An input method uses Enter to choose a word. */
+function putOnEnter(event: KeyboardEvent): void {
+  if (event.isComposing) return;
+  event.preventDefault();
+  if (!isBusy.value) void putKey();
+}
+
 function confirmDelete(): void {
   const headers = shown.value === undefined ? {} : { 'if-match': shown.value.etag };
-  const question = { title: 'Delete this key?', text: 'Its value cannot be restored.', action: 'Delete' };
+  const question = {
+    title: `Delete ${makeLegible(formatName(key.value))}?`,
+    text: 'Its value cannot be restored.',
+    action: 'Delete',
+  };
   props.confirmDialog?.open(question, () =>
     requestKey('DELETE', { headers }, (response) => {
       lastShown.value = undefined;
@@ -150,18 +170,21 @@ async function putRandomKeys() {
 </script>
 
 <template>
-  <form class="form" aria-label="Keys" @submit.prevent="putKey">
+  <form class="form" :class="{ wide: valueRows > 1 }" aria-label="Keys" @submit.prevent="putKey">
     <label>
       <span class="small muted">Key</span>
       <input
         v-model="key"
-        type="text" class="mono" autocomplete="off" data-key
+        type="text" class="mono" autocomplete="off" autocapitalize="off" data-key
         @keydown.enter.prevent="getKey" @change="emit('select', key)"
       />
     </label>
     <label>
       <span class="small muted">Value, JSON or text</span>
-      <input v-model="value" type="text" class="mono" autocomplete="off" data-value />
+      <textarea
+        v-model="value" :rows="valueRows" class="mono" autocapitalize="off" spellcheck="false" data-value
+        @keydown.enter.exact="putOnEnter"
+      ></textarea>
     </label>
     <p v-if="shown?.expires !== undefined" class="small expiry" data-expiry>
       Expires at {{ new Date(shown.expires).toLocaleString() }}. Put keeps that time.
@@ -181,16 +204,20 @@ async function putRandomKeys() {
 
 <style scoped>
 .form { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: 0.6rem 0.7rem; }
-label { display: grid; gap: 0.15rem; min-width: 0; }
-input { width: 100%; }
+label { display: grid; align-content: start; gap: 0.15rem; min-width: 0; }
+input, textarea { width: 100%; }
+textarea { min-height: 34px; padding: 0.4rem 0.75rem; border: 1px solid var(--line); border-radius: 9px; background: var(--surface); resize: vertical; }
+.wide label { grid-column: 1 / -1; }
 .expiry { grid-column: 1 / -1; color: var(--soft); }
 .buttons { grid-column: 1 / -1; display: flex; flex-wrap: wrap; gap: 0.5rem; }
 .message {
   grid-column: 1 / -1;
   min-height: 1.5em;
-  max-height: 8rem;
-  overflow: auto;
   overflow-wrap: anywhere;
   color: var(--soft);
+}
+
+@media (max-width: 600px) {
+  label { grid-column: 1 / -1; }
 }
 </style>

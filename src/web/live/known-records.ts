@@ -1,5 +1,5 @@
+import { formatNodeList } from './card.ts';
 import type { KeyRecord, RecordsResponse } from './controller-responses.ts';
-import { formatNodeList } from './describe-safety.ts';
 
 /** What the live cluster page last learned about one node's record of the selected key. */
 export interface KnownRecord {
@@ -14,20 +14,19 @@ export interface KnownRecord {
 /**
  * Updates the known records, keyed by node ID, from a new response. An unresponsive node keeps its last known
  * record, since it probably still has it.
- * @param body the response, or undefined if the request failed
  */
 export function mergeRecords(
   previous: ReadonlyMap<number, KnownRecord>,
-  body: RecordsResponse | undefined,
+  body: RecordsResponse,
   nodes: readonly number[],
   now: number,
 ): ReadonlyMap<number, KnownRecord> {
-  const unresponsive = new Set(body?.unanswered_node_ids ?? nodes);
+  const unresponsive = new Set(body.unanswered_node_ids);
   return new Map(
     nodes.map((node): readonly [number, KnownRecord] => {
       const { record, repliedAt } = previous.get(node) ?? { record: undefined, repliedAt: undefined };
       if (unresponsive.has(node)) return [node, { record, repliedAt, isUnresponsive: true }];
-      const currentRecord = body?.records.find(({ node_id: id }) => id === node);
+      const currentRecord = body.records.find(({ node_id: id }) => id === node);
       return [node, { record: currentRecord, repliedAt: now, isUnresponsive: false }];
     }),
   );
@@ -50,22 +49,14 @@ export function describeHolders(records: ReadonlyMap<number, KnownRecord>): stri
   return [
     ...(holders.length === 0 ? [] : [`stored on ${formatNodeList(holders)}`]),
     ...(formerHolders.length === 0 ? [] : [`${formatNodeList(formerHolders)} had it when last seen`]),
-    ...(neverSeen.length === 0 ? [] : [`${formatNodeList(neverSeen)} did not reply, and may have it`]),
+    ...(neverSeen.length === 0 ? [] : [`${formatNodeList(neverSeen)} may have it`]),
   ].join('; ');
 }
 
-/** Returns the newest version among the records, or undefined if there are none. */
+/** Returns the newest version among the records, or undefined if there are none. A version looks like `7@2.1+`. */
 export function findNewestVersion(records: readonly KeyRecord[]): string | undefined {
-  const versions = records.map(({ version }) => ({ version, parts: parseVersion(version) }));
-  // Sort by the first part that differs, descending.
-  const [newest] = versions.sort(({ parts: a }, { parts: b }) => {
-    const firstDifference = a.findIndex((part, index) => part !== b[index]);
-    return firstDifference < 0 ? 0 : (b[firstDifference] ?? 0) - (a[firstDifference] ?? 0);
-  });
-  return newest?.version;
-}
-
-/** Parses a version such as `7@n2.1+` into its sort key: counter, writer, incarnation, and 1 if expired (`+`). */
-function parseVersion(version: string): readonly number[] {
-  return [...(version.match(/\d+/g) ?? []).map(Number), version.endsWith('+') ? 1 : 0];
+  return records
+    .map(({ version }) => version)
+    .sort(new Intl.Collator('en', { numeric: true }).compare)
+    .at(-1);
 }

@@ -8,12 +8,10 @@ import { formatCount } from '../../base/lib/words.ts';
 import BrandMark from '../controls/brand-mark.vue';
 import ConfirmDialog from '../controls/confirm-dialog.vue';
 import ThemeButton from '../controls/theme-button.vue';
-import LegibleText from '../style/legible-text.vue';
-import { findLostOwners } from './card.ts';
+import { createCards, findLostOwners } from './card.ts';
 import { ClusterDetails } from './cluster-details.ts';
 import { ClusterWatch } from './cluster-watch.ts';
 import { ControllerClient, describeFailure } from './controller-client.ts';
-import { countSpareReplicas, describeOutlook, describeSafety } from './describe-safety.ts';
 import type { Fault } from './faults.ts';
 import HourBand from './hour-band.vue';
 import KeyForm from './key-form.vue';
@@ -24,6 +22,7 @@ import LiveRing from './live-ring.vue';
 import { LoadSampler } from './load-sampler.ts';
 import LockList from './lock-list.vue';
 import LostNodes from './lost-nodes.vue';
+import { countSpareReplicas, summarizeCluster } from './summarize-cluster.ts';
 import { useIncident } from './use-incident.ts';
 
 const IncidentPlayer = defineAsyncComponent(() => import('./incident-player.vue'));
@@ -32,10 +31,10 @@ const LiveCharts = defineAsyncComponent(() => import('./live-charts.vue'));
 const controller = new ControllerClient();
 /** The selected node and key, and the data about them. */
 const details = new ClusterDetails(controller);
-const clusterWatch = new ClusterWatch(controller, details);
+const clusterWatch = new ClusterWatch(controller);
 const loadSampler = new LoadSampler();
-const { cards, latestReport, faults, connectionProblem } = clusterWatch;
-const { selectedNode, selectedKey, arcs, keys, listError, replicas, records } = details;
+const { state, faults, connectionProblem } = clusterWatch;
+const { selectedNode, selectedKey, arcs, replicas, records } = details;
 /** The past fault that is being replayed in place of the live view, if any. */
 const { incident, open: openIncident } = useIncident();
 const operationStatus = ref('');
@@ -46,37 +45,42 @@ const confirmDialog = ref<InstanceType<typeof ConfirmDialog>>();
 const nowMs = ref(Date.now());
 let refreshTimer = 0;
 
-const lostOwners = computed(() =>
-  latestReport.value === undefined ? [] : findLostOwners(latestReport.value),
+const latestReport = computed(() => state.value?.update);
+const cards = computed(() => (state.value === undefined ? [] : createCards(state.value)));
+const lostOwners = computed(() => (state.value === undefined ? [] : findLostOwners(state.value)));
+const summary = computed(() => state.value && summarizeCluster(state.value));
+const replicaCount = computed(() => latestReport.value?.replica_count ?? 0);
+/** The nodes that will own the ring when all changes that were asked for are done. */
+const stayingNodes = computed(() =>
+  (latestReport.value?.ring?.members ?? []).flatMap(({ node_id: id, state: role }) =>
+    role === 'leaving' || cards.value.some(({ node, ringRole }) => node === id && ringRole === 'leaving')
+      ? []
+      : id,
+  ),
 );
-/** Assumed until the controller has reported the replication factor. */
-const DEFAULT_REPLICA_COUNT = 3;
-const replicaCount = computed(() => latestReport.value?.replica_count ?? DEFAULT_REPLICA_COUNT);
-const headerStatus = computed(() => {
-  if (latestReport.value === undefined) return 'looking for the cluster …';
-  const upCount = cards.value.filter(({ nodeState }) => nodeState === 'up').length;
-  return `Live cluster, ${upCount} of ${formatCount(cards.value.length, 'node')} up, ${formatCount(Math.min(replicaCount.value, cards.value.length), 'replica')} of each key`;
-});
-/** The keys of the whole cluster, retained while the list shows only one node's keys. */
-const allKeys = ref<readonly string[]>();
-watch(keys, (listedKeys) => {
-  if (selectedNode.value === undefined && listedKeys !== undefined) allKeys.value = listedKeys;
-});
-const clusterSnapshot = computed(() => ({
-  nodes: cards.value,
-  lostNodes: lostOwners.value.map(({ node }) => node),
-  replicaCount: replicaCount.value,
-  keys: allKeys.value,
-  isPartial: listError.value !== '',
-  replicasByKey: details.replicasByKey.value,
-}));
-const safety = computed(() => describeSafety(clusterSnapshot.value));
-const outlook = computed(() => describeOutlook(clusterSnapshot.value));
+/** The digests of the ranges change with each write, deletion, expiry and eviction. */
+const keysRevision = computed(() =>
+  JSON.stringify(cards.value.map(({ reportedStatus }) => reportedStatus?.ranges)),
+);
+
+watch(state, (current) => current && details.update(current));
 
 function refreshEverySecond() {
   nowMs.value = Date.now();
-  loadSampler.sample(clusterWatch.statuses.value);
-  if (!document.hidden && connectionProblem.value === undefined) void details.pollSelectedRecords();
+  loadSampler.sample(state.value?.statuses ?? new Map());
+  if (!document.hidden && state.value !== undefined) void details.pollSelectedRecords();
+}
+
+function useToken() {
+  controller.token = token.value.trim();
+  clusterWatch.reconnect();
+}
+
+/** The second click of a double click would repeat an action, undo it, or answer the question that the first has raised. */
+function ignoreRepeatedClick(event: MouseEvent) {
+  if (event.detail < 2 || (event.target as Element).closest('[data-repeats]') !== null) return;
+  event.stopPropagation();
+  event.preventDefault();
 }
 
 onMounted(() => {
@@ -104,10 +108,23 @@ const sendSignal = (action: string, node: number) =>
   runOperation(`${action} n${node}`, 'POST', `/cluster/nodes/${node}/${action}`);
 
 function confirmRemove(node: number) {
+  const leftCount = stayingNodes.value.filter((id) => id !== node).length;
+  if (leftCount === 0) {
+    operationStatus.value = `remove n${node}: no other node is known to stay in the ring; add one first`;
+    return;
+  }
+  const isUp = cards.value.some((card) => card.node === node && card.nodeState === 'up');
+  const sentences = [
+    ...(isUp ? [] : [`n${node} is not up, and leaves only when it is back.`]),
+    'It hands its keys to the other nodes, leaves the ring, and its process ends.',
+    leftCount < replicaCount.value
+      ? `Keys lose copies: each will have only ${leftCount} of ${replicaCount.value} replicas.`
+      : `Each key keeps its ${formatCount(replicaCount.value, 'replica')}.`,
+  ];
   confirmDialog.value?.open(
     {
       title: `Remove n${node} for good?`,
-      text: 'It first hands its keys to the other nodes, so that nothing is lost. Then it leaves the ring, and its process ends.',
+      text: sentences.join(' '),
       action: `Remove n${node}`,
     },
     () => void removeNode(node),
@@ -152,33 +169,28 @@ function handleSignal(action: 'pause' | 'continue' | 'kill', node: number) {
   <template v-else>
     <header>
       <BrandMark page-name="a live cluster" />
-      <span class="small numbers" role="status" data-cluster>{{ headerStatus }}</span>
+      <span class="small numbers" role="status" data-cluster>{{ summary?.header }}</span>
       <nav aria-label="Elsewhere"><a href="./index.html">Simulation player</a></nav>
       <ThemeButton />
     </header>
-    <main>
-      <form
-        v-if="connectionProblem === 'unauthorized'"
-        class="panel alert"
-        @submit.prevent="controller.token = token"
-      >
+    <main @click.capture="ignoreRepeatedClick">
+      <p v-if="connectionProblem === 'unreachable'" role="alert" class="panel alert">
+        The controller does not reply, so the state of the cluster is not known. The command <code>cluster</code> starts one.
+      </p>
+      <form v-else-if="connectionProblem !== undefined" class="panel alert" @submit.prevent="useToken">
         <label>This cluster requires its access token
-          <input v-model="token" type="password" autocomplete="off" data-token /></label> <button
+          <input v-model="token" type="password" pattern="[ -~]*" autocomplete="off" data-token /></label> <button
           type="submit">Use it</button>
+        <p v-if="connectionProblem === 'wrong-token'" role="alert">The cluster does not accept that token.</p>
       </form>
-      <p
-        v-else-if="connectionProblem === 'unreachable'"
-        role="alert" class="panel alert"
-      >The controller does not reply, so this page shows the last known state.
-        Start a controller with the command <code>cluster</code>.</p>
       <template v-else>
         <div role="status">
-          <h1 :class="safety.state" data-safety><LegibleText :text="safety.text" /></h1>
-          <p class="outlook" data-outlook>{{ outlook }}</p>
+          <h1 :class="summary?.state" data-safety>{{ summary?.headline ?? 'Looking for the cluster …' }}</h1>
+          <p class="outlook" data-outlook>{{ summary?.outlook }}</p>
         </div>
         <HourBand :faults="faults" :now="nowMs / 1_000" />
       </template>
-      <section class="nodes" aria-labelledby="nodes">
+      <section v-show="state" class="nodes" aria-labelledby="nodes">
         <div class="head">
           <h2 id="nodes">Nodes</h2>
           <p class="small" role="status">{{ operationStatus }}</p>
@@ -191,7 +203,7 @@ function handleSignal(action: 'pause' | 'continue' | 'kill', node: number) {
           @select="details.toggleNode($event)" @remove="confirmRemove" @signal="handleSignal"
         />
       </section>
-      <div class="columns">
+      <div v-show="state" class="columns">
         <section class="panel ring-panel" aria-label="Ring">
           <LiveRing
             :cards="cards" :arcs="arcs" :is-changing="latestReport?.ring?.pending != null"
@@ -206,16 +218,17 @@ function handleSignal(action: 'pause' | 'continue' | 'kill', node: number) {
             @select="details.selectKey($event)" @request-done="details.refreshSelectedRecords()"
           />
           <KeyRecords
-            v-if="selectedKey !== ''"
-            :selected-key="selectedKey" :replicas="replicas" :records="records" :now-ms="nowMs"
+            v-if="records.size > 0"
+            :selected-key="selectedKey" :replicas="replicas" :records="records" :cards="cards" :now-ms="nowMs"
           />
           <KeyList
-            :keys="keys" :list-error="listError" :selected-key="selectedKey" :selected-node="selectedNode"
+            v-if="state" :controller="controller" :revision="keysRevision" :replica-count="Math.min(replicaCount, stayingNodes.length)"
+            :unasked-nodes="details.unaskedNodes.value" :selected-key="selectedKey" :selected-node="selectedNode"
             @select="keyForm?.choose($event)" @show-all="details.toggleNode(undefined)"
           />
         </section>
       </div>
-      <LockList v-if="connectionProblem === undefined && latestReport !== undefined" :controller="controller" />
+      <LockList v-if="state" :controller="controller" />
       <section class="panel charts" aria-label="Charts">
         <LiveCharts
           :samples="loadSampler.clusterHistory.value" :faults="faults"
@@ -264,7 +277,6 @@ h1 { font: 400 clamp(1.2rem, 1rem + 0.9vw, 1.7rem) / 1.28 var(--serif); overflow
   padding: 0.9rem 1rem;
   display: grid;
   grid-template-columns: minmax(0, 1fr);
-  grid-template-rows: auto auto minmax(0, 1fr);
   align-content: start;
   gap: 0.9rem;
 }
@@ -285,5 +297,9 @@ h1 { font: 400 clamp(1.2rem, 1rem + 0.9vw, 1.7rem) / 1.28 var(--serif); overflow
   header [role="status"] { order: 1; width: 100%; }
   main { padding: 0.6rem; }
   .columns { grid-template-columns: minmax(0, 1fr); }
+}
+
+@media (max-width: 600px), (pointer: coarse) {
+  main :deep(:is(button, input, textarea)) { min-height: 44px !important; }
 }
 </style>

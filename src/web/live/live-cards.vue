@@ -6,9 +6,10 @@ import { computed } from 'vue';
 import SteadyButton from '../controls/steady-button.vue';
 import { REPLICA_ROLES } from '../ring/placement.ts';
 import { hostColorName } from '../style/palette.ts';
-import type { NodeCard } from './card.ts';
+import { formatNodeList, type NodeCard } from './card.ts';
 import type { KnownRecord } from './known-records.ts';
 import type { Rates } from './request-rates.ts';
+import type { NodeStatus } from './updates.ts';
 
 const props = defineProps<{
   cards: readonly NodeCard[];
@@ -25,12 +26,19 @@ const emit = defineEmits<{
   signal: [action: 'pause' | 'continue' | 'kill', node: number];
 }>();
 
-const maxRecords = computed(() =>
-  Math.max(1, ...props.cards.map(({ reportedStatus }) => reportedStatus?.keys ?? 0)),
+const countKeys = (status: NodeStatus | undefined) =>
+  status?.ranges?.reduce((sum, { keys }) => sum + keys, 0);
+const maxKeys = computed(() =>
+  Math.max(1, ...props.cards.map((card) => countKeys(card.reportedStatus) ?? 0)),
 );
-/** The nodes that store a value, not a tombstone, for the selected key. */
+/** The nodes that report a value, not a tombstone, for the selected key. */
 const holders = computed(
-  () => new Set([...props.records].flatMap(([id, { record }]) => (record?.value === undefined ? [] : [id]))),
+  () =>
+    new Set(
+      [...props.records].flatMap(([id, { record, isUnresponsive }]) =>
+        isUnresponsive || record?.value === undefined ? [] : [id],
+      ),
+    ),
 );
 
 const formatCount = (value: number | undefined) => value?.toLocaleString('en') ?? '–';
@@ -39,31 +47,61 @@ const displayedCards = computed(() =>
   props.cards.map((card) => {
     const { node, reportedStatus, address } = card;
     const rates = props.rates.get(address);
+    const keyCount = countKeys(reportedStatus);
     const replicaIndex = node === undefined ? -1 : props.replicas.indexOf(node);
     return {
       ...card,
       hasKey: node !== undefined && holders.value.has(node),
       role: replicaIndex < 0 ? '' : (REPLICA_ROLES[replicaIndex] ?? 'replica'),
       color: node === undefined ? 'var(--line)' : `var(--${hostColorName(node)})`,
-      barWidth: `${((reportedStatus?.keys ?? 0) / maxRecords.value) * 100}%`,
+      barWidth: `${100 * (getFullness(reportedStatus) ?? (keyCount ?? 0) / maxKeys.value)}%`,
       stats: [
-        [formatCount(reportedStatus?.keys), reportedStatus?.keys === 1 ? 'record' : 'records'],
+        [formatCount(keyCount), keyCount === 1 ? 'key' : 'keys'],
         [card.share === undefined ? '–' : `${(card.share * 100).toFixed(1)} %`, 'of ring'],
-        [formatCount(reportedStatus?.copies), 'cached'],
-        [formatCount(reportedStatus?.hints), reportedStatus?.hints === 1 ? 'hint' : 'hints'],
         [formatRate(rates?.reads), 'reads/s'],
         [formatRate(rates?.writes), 'writes/s'],
-        ...Object.entries(reportedStatus?.cache ?? {}).map(([label, count]) => [formatCount(count), label]),
+        [formatCount(reportedStatus?.hints), reportedStatus?.hints === 1 ? 'hint' : 'hints'],
+        ...listCacheStats(reportedStatus),
       ],
+      capacity: describeCapacity(reportedStatus),
       problems: describeProblems(card),
     };
   }),
 );
 
-/** Lists anything unusual about a node, or returns '' if there is nothing. */
-function describeProblems({ ringRole, suspectedBy, isBehind, nodeState, startCount }: NodeCard): string {
+/** Returns the used share of the capacity's tighter limit; undefined if there is none. */
+function getFullness({ capacity }: Partial<NodeStatus> = {}): number | undefined {
+  if (capacity === undefined) return undefined;
+  return Math.max(
+    capacity.entries / (capacity.max_entries ?? Infinity),
+    capacity.bytes / (capacity.max_bytes ?? Infinity),
+  );
+}
+
+function describeCapacity({ capacity }: Partial<NodeStatus> = {}): string {
+  if (capacity === undefined) return '';
+  const { entries, max_entries: maxEntries, bytes, max_bytes: maxBytes, evictions } = capacity;
   return [
-    ...(ringRole === undefined || ringRole === 'owner' ? [] : [ringRole]),
+    ...(maxEntries === null ? [] : [`${formatCount(entries)} of ${formatCount(maxEntries)} keys`]),
+    ...(maxBytes === null ? [] : [`${formatCount(bytes)} of ${formatCount(maxBytes)} bytes`]),
+    `${formatCount(evictions)} evicted`,
+  ].join(', ');
+}
+
+function listCacheStats({ cache, copies }: Partial<NodeStatus> = {}): readonly string[][] {
+  return Object.entries(cache === undefined ? {} : { cached: copies, ...cache }).map(([label, count]) => [
+    formatCount(count),
+    label,
+  ]);
+}
+
+/** Lists anything unusual about a node, or returns '' if there is nothing. */
+function describeProblems(card: NodeCard): string {
+  const { ringRole, waitsFor, suspectedBy, isBehind, nodeState, startCount, reportedStatus } = card;
+  const waiting = waitsFor.length === 0 ? '' : `, waits for ${formatNodeList(waitsFor)}`;
+  return [
+    ...(ringRole === undefined || ringRole === 'owner' ? [] : [`${ringRole}${waiting}`]),
+    ...(reportedStatus?.detail === undefined ? [] : [`not ready: ${reportedStatus.detail}`]),
     ...(suspectedBy.length === 0 ? [] : [`suspected by ${suspectedBy.map((id) => `n${id}`).join(', ')}`]),
     ...(isBehind ? ['sees an older ring'] : []),
     ...(nodeState === 'up' && startCount > 1 ? [`started ${startCount} times`] : []),
@@ -94,7 +132,7 @@ const getPauseButton = ({ nodeState }: Pick<NodeCard, 'nodeState'>) =>
           <i :style="{ background: card.color }"></i>
           <b>{{ card.node === undefined ? 'new node' : `n${card.node}` }}</b>
           <span v-if="card.role" class="role">{{ card.role }}</span>
-          <span class="node-state small">{{ card.nodeState }}</span>
+          <span class="node-state small">{{ card.nodeState === 'silent' ? 'no reply' : card.nodeState }}</span>
         </span>
         <span class="bar" aria-hidden="true">
           <i :style="{ width: card.barWidth, background: card.color }"></i>
@@ -102,6 +140,8 @@ const getPauseButton = ({ nodeState }: Pick<NodeCard, 'nodeState'>) =>
         <span class="stats small numbers">
           <span v-for="[value, label] in card.stats" :key="label"><b>{{ value }}</b> {{ label }}</span>
         </span>
+        <span v-if="card.capacity" class="small numbers" data-capacity>capacity: {{ card.capacity }}</span>
+        <span v-if="card.hasKey" class="small holder">holds the selected key</span>
         <span class="small numbers muted">
           {{ card.address }}<span v-if="card.pid !== undefined" class="pid"> · pid {{ card.pid }}</span>
         </span>
@@ -149,7 +189,7 @@ li {
   overflow: hidden;
 }
 li.gone { border-color: var(--bad); border-style: dashed; }
-li.paused { border-color: var(--warning); border-style: dashed; }
+li.paused, li.silent { border-color: var(--warning); border-style: dashed; }
 .summary-button {
   text-align: left;
   border: 0;
@@ -168,22 +208,15 @@ li.paused { border-color: var(--warning); border-style: dashed; }
 .role { color: var(--accent); font-weight: 600; font-size: 0.75rem; }
 .node-state { margin-left: auto; color: var(--good); }
 .gone .node-state { color: var(--bad); font-weight: 600; }
-.paused .node-state { color: var(--warning); font-weight: 600; }
+:is(.paused, .silent, .recovering) .node-state { color: var(--warning); font-weight: 600; }
 .starting .node-state { color: var(--muted); }
 .bar { height: 3px; border-radius: 2px; background: var(--line); overflow: hidden; }
 .bar i { display: block; height: 100%; transition: width var(--slow); }
 .stats { display: grid; grid-template-columns: 1fr 1fr; gap: 0 0.6rem; color: var(--soft); }
 .stats b { color: var(--ink); }
-.warning { color: var(--warning); }
+.warning { color: var(--warning); overflow-wrap: anywhere; }
+.holder { color: var(--accent); }
 .buttons { display: flex; padding: 0.1rem 0.3rem 0.3rem; }
 .buttons button { min-height: 30px; padding: 0 0.5rem; color: var(--soft); }
 .buttons button:hover:not([aria-disabled="true"]) { color: var(--ink); }
-
-@media (max-width: 480px) {
-  .cards { grid-template-columns: 1fr 1fr; }
-  .summary-button { padding: 0.6rem 0.6rem 0.3rem; }
-  .stats { grid-template-columns: 1fr; }
-  .pid { display: none; }
-  .buttons button { padding: 0 0.35rem; }
-}
 </style>

@@ -58,7 +58,7 @@ const charts = computed(() => {
 <style scoped>
 .charts {
   display: grid;
-  grid-template-columns: repeat(auto-fit, minmax(280px, 1fr));
+  grid-template-columns: repeat(auto-fit, minmax(min(100%, 280px), 1fr));
   gap: 1rem 1.6rem;
   min-width: 0;
 }

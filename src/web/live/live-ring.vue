@@ -33,7 +33,14 @@ const emit = defineEmits<{
 }>();
 
 /** Maps live node states to the simulator's, which the shared node shape and CSS expect. */
-const SIMULATED_STATES = { up: 'up', paused: 'paused', gone: 'crashed', starting: 'waiting' } as const;
+const SIMULATED_STATES = {
+  up: 'up',
+  paused: 'paused',
+  silent: 'paused',
+  gone: 'crashed',
+  recovering: 'waiting',
+  starting: 'waiting',
+} as const;
 const palette = new Palette();
 const arcLayer = ref<HTMLCanvasElement>();
 
@@ -51,9 +58,10 @@ const upCount = computed(() => props.cards.filter(({ nodeState }) => nodeState =
 
 /** Returns the selected node's opinion of a node; with no selection, `suspected` if any node suspects it. */
 function opinionOf({ node, suspectedBy }: NodeCard): 'alive' | 'suspected' | 'down' | 'unknown' {
-  const members = selectedCard.value?.reportedStatus?.members;
-  if (members === undefined) return suspectedBy.length > 0 ? 'suspected' : 'alive';
-  return members.find((member) => member.node_id === node)?.status ?? 'unknown';
+  if (selectedCard.value === undefined) return suspectedBy.length > 0 ? 'suspected' : 'alive';
+  return (
+    selectedCard.value.reportedStatus?.members.find((member) => member.node_id === node)?.status ?? 'unknown'
+  );
 }
 
 /** Builds a node's tooltip and text alternative. */

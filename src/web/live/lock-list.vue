@@ -44,7 +44,7 @@ onBeforeUnmount(() => {
 </script>
 
 <template>
-  <section v-if="page.locks.length > 0" class="panel locks" aria-labelledby="locks" data-locks>
+  <section v-if="page.locks.length > 0" class="panel locks" aria-labelledby="locks" tabindex="0" data-locks>
     <h2 id="locks">Locks</h2>
     <p v-if="isOutdated" class="small outdated" role="status">The locks cannot be read now. These were their last known holders.</p>
     <table class="small">
@@ -64,8 +64,8 @@ onBeforeUnmount(() => {
 </template>
 
 <style scoped>
-.locks { padding: 0.8rem 1rem; }
+.locks { padding: 0.8rem 1rem; overflow-x: auto; }
 .outdated { color: var(--warning); }
-table { margin-top: 0.4rem; }
+table { margin-top: 0.4rem; min-width: 36rem; }
 td, th { padding: 0.2rem 1.2rem 0.2rem 0; text-align: left; overflow-wrap: anywhere; }
 </style>

@@ -7,17 +7,17 @@ export interface ServerEvent {
 }
 
 /**
- * Yields the server-sent events of a response body as they arrive. Used instead of `EventSource`, which
- * cannot send the authorization header.
+ * Yields the server-sent events that each chunk of a response body completes, which are none for a heartbeat. Used
+ * instead of `EventSource`, which cannot send the authorization header.
  */
-export async function* readEvents(body: ReadableStream<Uint8Array>): AsyncGenerator<ServerEvent> {
+export async function* readEvents(body: ReadableStream<Uint8Array>): AsyncGenerator<readonly ServerEvent[]> {
   const reader = body.getReader();
   const decoder = new TextDecoder();
   const parser = new ServerEventParser();
   for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
-    for (const fields of parser.push(decoder.decode(chunk.value, { stream: true }))) {
+    yield parser.push(decoder.decode(chunk.value, { stream: true })).flatMap((fields) => {
       const [event, data] = [fields.get('event'), fields.get('data')];
-      if (event !== undefined && data !== undefined) yield { event, data: JSON.parse(data) };
-    }
+      return event === undefined || data === undefined ? [] : { event, data: JSON.parse(data) };
+    });
   }
 }

@@ -1,6 +1,13 @@
 // Payloads of the server-sent events of the controller, the process that manages a cluster's nodes. They are
 // limited to the fields that the live cluster page reads. The names are fixed by the HTTP API.
 
+/** The latest reports from the controller and the nodes. */
+export interface ClusterState {
+  readonly update: ClusterUpdate;
+  /** The statuses of the nodes that have answered, by address. */
+  readonly statuses: ReadonlyMap<string, NodeStatus>;
+}
+
 /** The `cluster_update` event: the controller's view of the processes and the ring. */
 export interface ClusterUpdate {
   readonly replica_count: number;
@@ -30,11 +37,14 @@ export interface ProcessInfo {
   /** How many times the process has been started. */
   readonly starts: number;
   readonly pid: number | null;
+  /** Whether the controller was asked to remove the node. */
+  readonly leaving?: boolean;
 }
 
 export interface RingInfo {
+  readonly epoch: number | null;
   /** The ring change in progress, if any. */
-  readonly pending: object | null;
+  readonly pending: { readonly waiting_for: readonly number[] | null } | null;
   readonly members: readonly {
     readonly node_id: number;
     readonly state: 'owner' | 'joining' | 'leaving';
@@ -45,19 +55,38 @@ export interface RingInfo {
 
 /** The `node_update` event: the status that each node reports about itself. */
 export interface NodeUpdate {
-  readonly nodes: readonly {
-    readonly node_id: number | null;
-    readonly address: string;
-    /** null if the node is not up. */
-    readonly status: NodeStatus | null;
-  }[];
+  /** `status` is null if the node has not answered. */
+  readonly nodes: readonly { readonly address: string; readonly status: NodeStatus | null }[];
 }
 
-/** The status of a node, with its view of the others. */
+/** The values that a node holds in the arcs of the ring that have these replicas. */
+export interface RangeCount {
+  readonly replicas: readonly number[];
+  readonly keys: number;
+  /** A hash of the keys and their versions. */
+  readonly digest: number;
+}
+
+/** The status of a node, with its view of the others. A node of 0.12.0 has none of the optional fields but `cache`. */
 export interface NodeStatus {
   readonly node_id: number;
-  /** The number of stored records, including the tombstones of deleted keys. */
+  readonly status: 'ready' | 'not_ready';
+  /** Why it is not ready. */
+  readonly detail?: string;
+  readonly recovering?: boolean;
+  /** The number of stored records, including tombstones. */
   readonly keys: number;
+  /** Absent until the node has counted its keys. */
+  readonly ranges?: readonly RangeCount[];
+  /** Absent if the node evicts nothing. */
+  readonly capacity?: {
+    readonly entries: number;
+    readonly max_entries: number | null;
+    readonly bytes: number;
+    readonly max_bytes: number | null;
+    /** Since the node started. */
+    readonly evictions: number;
+  };
   /** The number of cached records. */
   readonly copies: number;
   /** Totals since the node started. Absent if it has no cache. */

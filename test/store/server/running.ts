@@ -184,6 +184,10 @@ export class TestCluster {
     return (JSON.parse(body) as { readonly nodes: readonly NodeReport[] }).nodes;
   }
 
+  signalController(signal: NodeJS.Signals): void {
+    this.#running.process.kill(signal);
+  }
+
   /** Kills nodes, by default as a power failure would. */
   async kill(numbers: readonly number[], signal: NodeJS.Signals = 'SIGKILL'): Promise<void> {
     const report = await this.report();
@@ -211,6 +215,8 @@ export class TestCluster {
   }
 
   async stop(): Promise<number | null> {
+    // A test that has failed may have left it frozen.
+    this.signalController('SIGCONT');
     const status = await this.#running.stop();
     rmSync(this.folder, { recursive: true, force: true });
     return status;

@@ -1,50 +1,53 @@
 import test from 'ava';
-import { createCards, findExitedProcesses, findLostOwners } from '../../../src/web/live/card.ts';
+import { createCards, findLostOwners } from '../../../src/web/live/card.ts';
+import type { NodeStatus, ProcessInfo } from '../../../src/web/live/updates.ts';
 import { processes, self } from './cluster-state.ts';
 
-const NOBODY = new Set<string>();
-
-test('a process that was restarted between two updates counts as ended', (t) => {
-  const [first, second] = [processes(['online', 1], ['online', 1]), processes(['online', 2], ['online', 1])];
-  t.deepEqual(findExitedProcesses(undefined, first), []);
-  t.deepEqual(findExitedProcesses(first, second), ['1']);
-  t.deepEqual(findExitedProcesses(second, second), []);
-  t.deepEqual(findExitedProcesses(second, processes(['offline', 2], ['online', 1])), ['1']);
-});
-
-test('a card shows whether its process is up, paused, starting, or ended a moment ago', (t) => {
-  const nodeStates = (update: ReturnType<typeof processes>, lately = NOBODY) =>
-    createCards(update, new Map(), lately).map(({ nodeState }) => nodeState);
-  t.deepEqual(nodeStates(processes(['online'], ['paused'], ['offline'])), ['up', 'paused', 'gone']);
-  t.deepEqual(nodeStates(processes(['online'], ['online']), new Set(['2'])), ['up', 'gone']);
-  const fresh = processes(['offline']);
-  t.deepEqual(nodeStates({ ...fresh, nodes: fresh.nodes.map((node) => ({ ...node, node_id: null })) }), [
-    'starting',
-  ]);
+test("a card's state follows from its process and from the node's answer", (t) => {
+  const getState = (process: Partial<ProcessInfo>, answer?: Partial<NodeStatus>) => {
+    const update = processes(['online']);
+    const [address, status] = self(1, [1]);
+    return createCards({
+      update: { ...update, nodes: update.nodes.map((node) => ({ ...node, ...process })) },
+      statuses: new Map(answer && [[address, { ...status, ...answer }]]),
+    })[0]?.nodeState;
+  };
+  t.is(getState({}, {}), 'up');
+  t.is(getState({}, { status: 'not_ready', recovering: false }), 'up');
+  t.is(getState({}, { status: 'not_ready', recovering: true }), 'recovering');
+  t.is(getState({}, { status: 'not_ready', keys: 0 }), 'recovering');
+  t.is(getState({}), 'silent');
+  t.is(getState({ status: 'paused' }, {}), 'paused');
+  t.is(getState({ status: 'offline' }, {}), 'recovering');
+  t.is(getState({ status: 'offline', pid: null }), 'gone');
+  t.is(getState({ status: 'offline', node_id: null }), 'starting');
 });
 
 test('a card names the running nodes that suspect or have removed its node, and marks an older ring', (t) => {
   const statuses = new Map([
-    self(1, [1, 2], { suspected: [3], epoch: 4 }),
-    self(2, [1, 2], { epoch: 4 }),
-    self(3, [3], { epoch: 3 }),
+    self(1, [1, 2], { suspected: [3] }),
+    self(2, [1, 2], { epoch: 0 }),
+    self(3, [3]),
   ]);
-  const cards = createCards(processes(['online'], ['online'], ['paused']), statuses, NOBODY);
+  const cards = createCards({ update: processes(['online'], ['online'], ['paused']), statuses });
   t.deepEqual(
     cards.map(({ suspectedBy }) => suspectedBy),
     [[], [], [1, 2]],
   );
   t.deepEqual(
     cards.map(({ isBehind }) => isBehind),
-    [false, false, true],
+    [false, true, false],
   );
 });
 
-test('an owner without a process is lost, unless a starting process may still be that owner', (t) => {
-  const { nodes, ...rest } = processes(['online'], ['offline'], ['online']);
-  t.deepEqual(findLostOwners({ ...rest, nodes }), []);
-  const named = (id: number | null) =>
-    nodes.map((one) => (one.node_id === 2 ? { ...one, node_id: id } : one));
-  t.deepEqual(findLostOwners({ ...rest, nodes: named(4) }), [{ node: 2, share: 1 / 3 }]);
-  t.deepEqual(findLostOwners({ ...rest, nodes: named(null) }), []);
+test('an owner without a process is lost, unless it runs elsewhere, or a starting process may be that owner', (t) => {
+  const update = processes(['online'], ['offline'], ['online']);
+  const findLost = (id: number | null, alive: readonly number[] = []) => {
+    const nodes = update.nodes.map((one) => (one.node_id === 2 ? { ...one, node_id: id } : one));
+    return findLostOwners({ update: { ...update, nodes }, statuses: new Map([self(1, alive)]) });
+  };
+  t.deepEqual(findLost(2), []);
+  t.deepEqual(findLost(4), [{ node: 2, share: 1 / 3 }]);
+  t.deepEqual(findLost(4, [2]), []);
+  t.deepEqual(findLost(null), []);
 });

@@ -15,10 +15,12 @@ export function processes(
       pid: 100 + starts,
     })),
     ring: {
+      epoch: 1,
       pending: null,
       members: ids.map((id) => ({ node_id: id, state: 'owner' as const, share: 1 / ids.length })),
     },
     faults: [],
+    replays_faults: false,
   };
 }
 
@@ -36,6 +38,15 @@ export function self(
   const requests = { reads: 0, writes: 0, within: [[null, 0]] as const };
   return [
     `${node}`,
-    { node_id: node, keys: 0, copies: 0, hints, epoch: { number: epoch, pending: false }, members, requests },
+    {
+      node_id: node,
+      status: 'ready',
+      keys: 0,
+      copies: 0,
+      hints,
+      epoch: { number: epoch, pending: false },
+      members,
+      requests,
+    },
   ];
 }

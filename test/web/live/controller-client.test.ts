@@ -1,9 +1,27 @@
 import test from 'ava';
-import { formatValueBody } from '../../../src/web/live/controller-client.ts';
+import { createCards } from '../../../src/web/live/card.ts';
+import { describeKeyFailure, formatValueBody } from '../../../src/web/live/controller-client.ts';
+import { processes, self } from './cluster-state.ts';
 
 test('valid JSON is sent exactly as entered, and anything else as a text, like a number that would change', (t) => {
   for (const json of ['12', '[1.0, "a"]', '{"a":null}', '"text"'])
     t.is(formatValueBody(json), `{"value":${json}}`);
   for (const text of ['', 'hello', '1}, {"b":2', '01', '"', '1.10', '9007199254740993', '1e400'])
     t.deepEqual(JSON.parse(formatValueBody(text)), { value: text });
+});
+
+test('a failed request names the missing replicas only if they are why it failed', (t) => {
+  const update = processes(['online'], ['paused'], ['paused'], ['online']);
+  const hurt = createCards({ update, statuses: new Map([self(1, [1, 4]), self(4, [1, 4])]) });
+  const answer = (outcome: string) => ({
+    status: 503,
+    text: JSON.stringify({ outcome, detail: 'any cause' }),
+  });
+  t.regex(
+    describeKeyFailure(answer('failed'), [1, 2, 3], hurt),
+    /no reply from n2 and n3; nothing was changed/,
+  );
+  t.regex(describeKeyFailure(answer('unknown'), [1, 2, 3], hurt), /it may still take effect/);
+  t.is(describeKeyFailure(answer('failed'), [4, 1, 2], hurt), 'any cause');
+  t.is(describeKeyFailure(answer('failed'), [], hurt), 'any cause');
 });

@@ -9,7 +9,7 @@ test('events are read whole wherever the stream is split, and heartbeats are ski
       bytes.slice(nth * size, (nth + 1) * size),
     );
     const heard: unknown[] = [];
-    for await (const told of readEvents(new Blob(parts).stream())) heard.push(told);
+    for await (const told of readEvents(new Blob(parts).stream())) heard.push(...told);
     t.deepEqual(heard, [
       { event: 'a', data: { é: 1 } },
       { event: 'b', data: [2] },

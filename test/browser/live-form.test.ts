@@ -1,0 +1,133 @@
+/** Typing and Enter on the page of a cluster. */
+import test from 'ava';
+import type { Page } from 'puppeteer-core';
+import { send } from '../store/server/clients.ts';
+import { TestCluster } from '../store/server/running.ts';
+import { inBothBrowsers } from './both-browsers.ts';
+
+const TOKEN = 'opens';
+const AUTHORIZED = { authorization: `Bearer ${TOKEN}` };
+
+let started: Promise<TestCluster> | undefined;
+const getCluster = () => {
+  started ??= TestCluster.start(1, ['--token', TOKEN, '--storage', 'memory']);
+  return started;
+};
+
+test.after.always(async () => {
+  await (await started)?.stop();
+});
+
+const getUrl = async (path: string) => `${(await getCluster()).controller}/kv/${path}`;
+const store = async (path: string, value: unknown) =>
+  send('PUT', await getUrl(path), JSON.stringify({ value }), AUTHORIZED);
+
+async function read(key: string) {
+  const response = await fetch(await getUrl(key), { headers: AUTHORIZED });
+  const { value } = (await response.json()) as { value: unknown };
+  return { value, expires: response.headers.get('record-expires') };
+}
+
+const waitForText = (page: Page, selector: string, text: string) =>
+  page.waitForFunction(
+    `document.querySelector('${selector}')?.textContent.includes(${JSON.stringify(text)})`,
+  );
+const getValue = (page: Page) => page.evaluate(`document.querySelector('[data-value]').value`);
+
+/** Replaces the text of a field, as somebody does who types. */
+async function type(page: Page, selector: string, text: string): Promise<void> {
+  await page.waitForSelector(selector, { visible: true });
+  await page.focus(selector);
+  await page.evaluate('document.activeElement.select()');
+  await page.keyboard.type(text);
+}
+
+async function enter(page: Page, selector: string, text: string): Promise<void> {
+  await type(page, selector, text);
+  await page.keyboard.press('Enter');
+}
+
+async function open(page: Page): Promise<void> {
+  await page.goto(`${(await getCluster()).controller}/`);
+  await enter(page, '[data-token]', TOKEN);
+}
+
+async function lookUp(page: Page, key: string): Promise<void> {
+  await enter(page, '[data-key]', key);
+  await waitForText(page, '[data-request-status]', `get ${key}: `);
+}
+
+async function appendAndSave(page: Page, text: string): Promise<void> {
+  await page.focus('[data-value]');
+  await page.evaluate('document.activeElement.setSelectionRange(1e9, 1e9)');
+  await page.keyboard.type(text);
+  await page.keyboard.press('Enter');
+  await waitForText(page, '[data-request-status]', 'has it');
+}
+
+inBothBrowsers('Enter shows a key, and changes nothing', async (t, page) => {
+  await open(page);
+  for (const key of ['first', 'second']) {
+    await store(key, `value of ${key}`);
+    await lookUp(page, key);
+    t.deepEqual([await getValue(page), (await read(key)).value], [`value of ${key}`, `value of ${key}`]);
+  }
+});
+
+inBothBrowsers('an edited key shows its expiry, and keeps it', async (t, page) => {
+  await store('mortal?ttl_ms=600000', 'some');
+  const { expires } = await read('mortal');
+  await open(page);
+  await lookUp(page, 'mortal');
+  await waitForText(page, '[data-expiry]', 'Expires at');
+  await appendAndSave(page, ' more');
+  const edited = await read('mortal');
+  t.is(edited.value, 'some more');
+  t.true(Math.abs(Number(edited.expires) - Number(expires)) < 1_000);
+});
+
+inBothBrowsers(
+  'a typed value is stored as by the command put, and a shown one is saved unchanged',
+  async (t, page) => {
+    await store('version', '12');
+    await open(page);
+    await lookUp(page, 'version');
+    await appendAndSave(page, '');
+    t.is((await read('version')).value, '12');
+    await lookUp(page, 'version');
+    await type(page, '[data-value]', '1.1');
+    await appendAndSave(page, '0');
+    t.is((await read('version')).value, '1.10');
+  },
+);
+
+inBothBrowsers(
+  'keys that differ in spaces look different, and a long value is edited whole',
+  async (t, page) => {
+    const keys = ['s a', 's  a', 's a ', 's\u00a0a'];
+    for (const key of keys) await store(encodeURIComponent(key), 1);
+    await store('long', 'x'.repeat(5_000));
+    await open(page);
+    await type(page, '[data-prefix]', 's ');
+    await page.waitForFunction(`document.querySelectorAll('[data-keys] li').length === 3`);
+    t.deepEqual(
+      await page.evaluate(`[...document.querySelectorAll('[data-keys] li')].map((item) => item.innerText)`),
+      ['"s \\u0020a"', 's a', '"s a "'],
+    );
+    await lookUp(page, 'long');
+    await appendAndSave(page, 'y');
+    t.is((await read('long')).value, `${'x'.repeat(5_000)}y`);
+  },
+);
+
+inBothBrowsers('a wrong token gets a message, and a double click on Delete only asks', async (t, page) => {
+  await store('kept', 1);
+  await page.goto(`${(await getCluster()).controller}/`);
+  await enter(page, '[data-token]', 'wrong');
+  await waitForText(page, 'main', 'does not accept that token');
+  await enter(page, '[data-token]', TOKEN);
+  await lookUp(page, 'kept');
+  await page.click('[data-action="delete"]', { count: 2 });
+  await waitForText(page, 'dialog[open]', 'Delete kept?');
+  t.is((await read('kept')).value, 1);
+});

@@ -1,0 +1,167 @@
+/** The headline of generated clusters, compared with what holds for each of their keys. */
+import test from 'ava';
+import { Dice, openStream } from '../../../src/base/lib/random.ts';
+import type { Key, NodeId } from '../../../src/base/model/ids.ts';
+import type { StoredRecord } from '../../../src/base/model/record.ts';
+import { IndexedState } from '../../../src/store/node/durability/indexed-state.ts';
+import { KeyCensus } from '../../../src/store/node/listing/key-census.ts';
+import { createDefaultSeats } from '../../../src/store/node/membership/seat.ts';
+import { Ring } from '../../../src/store/node/ring/ring.ts';
+import { summarizeCluster } from '../../../src/web/live/summarize-cluster.ts';
+import type { ClusterState, NodeStatus } from '../../../src/web/live/updates.ts';
+import { processes, self } from './cluster-state.ts';
+
+const CLUSTERS = 600;
+const CONDITIONS = ['frozen', 'paused', 'leaving', 'restarting', 'recovering', 'released', 'lost'] as const;
+type Condition = (typeof CONDITIONS)[number] | 'well';
+
+const createRing = (ids: readonly number[]) =>
+  new Ring({ ids: Int32Array.from(ids), seats: createDefaultSeats(ids.length) }, 16);
+const createRecord = (key: Key, counter: number, value: string | null = '1'): StoredRecord => ({
+  key,
+  value,
+  version: { counter, writer: 1 as NodeId, incarnation: 1 },
+});
+
+function generate(seed: number) {
+  const dice = new Dice(openStream(seed, 'cluster'));
+  const pick = <T>(...choices: readonly T[]) => choices[dice.below(choices.length)] as T;
+  const [wanted, isCache, flawPercent] = [
+    pick(1, 2, 3, 3, 3, 5),
+    pick(false, false, true),
+    pick(0, 0, 2, 30),
+  ];
+  const nodes = Array.from({ length: 1 + dice.below(6) }, (_, index) => {
+    const [id, state] = [(index + 1) as NodeId, new IndexedState()];
+    const condition: Condition = dice.below(4) === 0 ? pick(...CONDITIONS) : 'well';
+    return { id, state, condition, census: new KeyCensus(id, wanted, state), expired: [] as StoredRecord[] };
+  });
+  const ids = nodes.map(({ id }) => id);
+  const nextIds = nodes.flatMap(({ id, condition }) => (condition === 'leaving' ? [] : id));
+  const [ring, nextRing] = [createRing(ids), createRing(nextIds.length > 0 ? nextIds : ids)];
+  const isUp = (id: number) => ['well', 'leaving', 'released'].includes(nodes[id - 1]?.condition ?? '');
+  const hasMajority = (replicas: readonly number[]) => 2 * replicas.filter(isUp).length > replicas.length;
+  const keys: { readonly isReadable: boolean; readonly copies: number }[] = [];
+  for (let index = pick(0, 1, 7, 7, 60); index > 0; index -= 1) {
+    // Keys are written before, during and after the first count.
+    pick(...nodes).census.scan(ring, pick(0, 0, 0, 1));
+    const key = `k${seed}-${index}` as Key;
+    const replicas = ring.preferenceList(key, wanted);
+    const fate = pick('lives', 'lives', 'lives', 'expired', 'deleted');
+    // An acknowledged write has reached a majority. Any replica may evict it.
+    const mayLag = isCache || replicas.length > 2;
+    const flawed = mayLag && dice.below(100) < flawPercent ? pick(...replicas) : undefined;
+    for (const { id, state, expired } of nodes.filter((node) => replicas.includes(node.id))) {
+      const record = createRecord(key, 2, fate === 'deleted' ? null : '1');
+      state.apply({ kind: 'put', record: createRecord(key, 1) });
+      if (id !== flawed) state.apply({ kind: 'put', record });
+      else if (isCache || pick(true, false)) state.apply({ kind: 'drop', key });
+      if (id !== flawed && fate === 'expired') expired.push(record);
+    }
+    if (fate !== 'lives') continue;
+    const isEvicted = isCache && flawed !== undefined && isUp(flawed);
+    keys.push({
+      isReadable: hasMajority(replicas) && hasMajority(nextRing.preferenceList(key, wanted)) && !isEvicted,
+      copies: replicas.filter((id) => id !== flawed && isUp(id)).length,
+    });
+  }
+  const running = nodes.filter(({ condition }) => condition !== 'lost');
+  const capacity = { entries: 0, max_entries: 5, bytes: 0, max_bytes: null, evictions: 0 };
+  const statuses = running.flatMap(({ id, condition, census, expired }): [string, NodeStatus][] => {
+    if (condition === 'frozen' || condition === 'restarting') return [];
+    // No node has noticed a fault yet, and the status of a paused node is from just before.
+    const [address, status] = self(
+      id,
+      running.map((node) => node.id),
+    );
+    if (condition === 'released') return [[address, status]];
+    census.scan(ring, Infinity);
+    const fields = { recovering: condition === 'recovering', ranges: census.listRanges(expired) };
+    return [[address, { ...status, ...fields, ...(isCache ? { capacity } : {}) }]];
+  });
+  const processStatuses = { paused: 'paused', restarting: 'offline' } as const;
+  const update = processes(
+    ...nodes.map(({ condition }) => [processStatuses[condition as 'paused'] ?? 'online'] as const),
+  );
+  const members = ids.map((id) => ({
+    node_id: id,
+    state: nextIds.includes(id) ? ('owner' as const) : ('leaving' as const),
+    share: 0,
+  }));
+  const cluster: ClusterState = {
+    update: {
+      ...update,
+      replica_count: wanted,
+      nodes: update.nodes.filter(({ node_id: id }) => running.some((node) => node.id === id)),
+      ring: { epoch: 1, pending: nextIds.length < ids.length ? { waiting_for: null } : null, members },
+    },
+    statuses: new Map(statuses),
+  };
+  const isWell = flawPercent === 0 && nodes.every(({ condition }) => condition === 'well');
+  return { cluster, keys, wanted, flawPercent, isFlawless: isWell && !isCache && ids.length >= wanted };
+}
+
+test('each claim of the headline holds for all keys', (t) => {
+  const kinds = new Set<string>();
+  for (let seed = 1; seed <= CLUSTERS; seed += 1) {
+    const { cluster, keys, wanted, flawPercent, isFlawless } = generate(seed);
+    const { header, headline, state } = summarizeCluster(cluster);
+    const check = (holds: boolean) => holds || t.fail(`seed ${seed}: ${header}; ${headline}`);
+    const readableCount = keys.filter(({ isReadable }) => isReadable).length;
+    const claimedCopies = Number(/(\d+)(?: of \d+)? replicas? of each/.exec(header)?.[1]);
+    const exactCount = /^(?:All|The cache holds) (\d+) /.exec(headline)?.[1];
+    const [, unreadable, total] = /^About (\d+) of (\d+) keys? cannot/.exec(headline) ?? [];
+    check(headline.includes('safe') === (state === 'safe'));
+    if (state === 'safe') check(keys.every(({ copies }) => copies === claimedCopies && copies === wanted));
+    if (/(is|are) (safe|readable)/.test(headline)) check(readableCount === keys.length);
+    if (exactCount !== undefined) check(Number(exactCount) === readableCount);
+    if (headline.startsWith('The only key')) check(keys.length === 1);
+    if (headline.startsWith('There are no keys')) check(keys.length === 0);
+    if (total !== undefined && flawPercent === 0)
+      check(Number(total) === keys.length && Number(unreadable) <= keys.length - readableCount);
+    if (isFlawless && keys.length > 0) check(state === 'safe');
+    kinds.add(headline.replace(/[:,].*/, '').replace(/\d+/g, 'N'));
+  }
+  const wantedKinds = [
+    'All N keys are safe',
+    'All N keys are readable',
+    'About N keys are readable',
+    'About N of N keys cannot be read',
+    'Some keys may not be readable',
+    'Part of the ring can be neither read nor counted',
+    'It is not known whether all keys can be read',
+    'The cache holds N keys',
+    'The cache holds about N keys',
+    'There are no keys under /kv',
+    'Nothing can be read',
+  ];
+  t.deepEqual(
+    wantedKinds.filter((kind) => !kinds.has(kind)),
+    [],
+  );
+});
+
+test('a node that gives no counts, as one of 0.12.0 does, is named', (t) => {
+  const ranges = [{ replicas: [1, 2, 3], keys: 4, digest: 9 }];
+  const statuses = new Map(
+    [1, 2, 3]
+      .map((id) => self(id, [1, 2, 3]))
+      .map(([at, status]) => [at, at === '2' ? status : { ...status, ranges }]),
+  );
+  t.like(summarizeCluster({ update: processes(['online'], ['online'], ['online']), statuses }), {
+    headline: 'It is not known whether all keys can be read: n2 gives no count of keys',
+    state: 'unknown',
+  });
+});
+
+test('nodes that do not reply are no loss of data, and nodes that are gone for good may be', (t) => {
+  const update = processes(['online'], ['paused'], ['online']);
+  const describe = (nodes: typeof update.nodes, ...answering: readonly number[]) =>
+    summarizeCluster({
+      update: { ...update, nodes },
+      statuses: new Map(answering.map((id) => self(id, answering))),
+    }).outlook;
+  t.is(describe(update.nodes, 1, 3), 'Nothing is known to be lost.');
+  t.regex(describe(update.nodes, 1), /^Nothing is known to be lost\. .* again when n2 and n3 are back\.$/);
+  t.is(describe(update.nodes.slice(0, 2), 1), 'Writes that only n3 had may be lost.');
+});
