@@ -4,12 +4,11 @@
 
 import { defineAsyncComponent, provide, ref } from 'vue';
 import NodeCards from './cards/node-cards.vue';
-import { useFindings } from './findings/use-findings.ts';
 import { useUrlSync } from './link/use-url-sync.ts';
 import KeyHolders from './panels/key-holders.vue';
 import { PLAYER, Player } from './player/player.ts';
-import type { Tab } from './player/tabs.ts';
 import { useClock } from './player/use-clock.ts';
+import ErrorAlert from './shell/error-alert.vue';
 import PageHeader from './shell/page-header.vue';
 import RunView from './shell/run-view.vue';
 import { useDroppedFiles } from './shell/use-dropped-files.ts';
@@ -35,67 +34,45 @@ useClock(player);
 
 /** The testcase to open if the URL does not specify one. */
 const DEFAULT_TESTCASE = 'read.conf';
-const tab = ref<Tab>('story');
-const showLessons = ref(false);
+const showsLessons = ref(false);
 
-const urlSync = useUrlSync(player, tab, () => openTestcase(DEFAULT_TESTCASE));
-const { linkProblem } = urlSync;
-const findings = useFindings(player, () => urlSync.linkHasTime);
-useKeyboardShortcuts(player, findings);
+const writeLink = useUrlSync(player, () => openTestcase(DEFAULT_TESTCASE));
+useKeyboardShortcuts(player);
 const isDraggingFile = useDroppedFiles(player);
 
-/** Opens the testcase that the user picked, and clears the error of a previous link. */
-async function selectTestcase(file: string, seed: number | undefined) {
-  linkProblem.value = '';
-  await openTestcase(file, seed);
+function toggleLessons() {
+  showsLessons.value = !showsLessons.value && player.lesson.value === undefined;
+  player.lesson.value = undefined;
 }
 
-/** Runs a bundled testcase, or reruns the current one with a different seed. */
-async function openTestcase(file: string, seed?: number) {
-  // The text of the open testcase wins, since it may come from a link or a dropped file.
-  const shown = player.request.value?.file === file ? player.request.value : undefined;
-  const text = shown?.text ?? (await import('./testcases/bundled-testcases.ts')).testcases.get(file);
-  if (text !== undefined) await player.open({ file, text, protocol: shown?.protocol, seed, changes: [] });
+async function openTestcase(file: string): Promise<boolean> {
+  const text = (await import('./testcases/bundled-testcases.ts')).testcases.get(file);
+  return text !== undefined && player.open({ file, text, seed: undefined, changes: [] });
 }
 </script>
 
 <template>
-  <PageHeader @run="selectTestcase" @lessons="showLessons = !showLessons" />
+  <PageHeader @run="openTestcase" @lessons="toggleLessons" />
   <main class="run-page" :aria-busy="player.isBusy.value">
-    <p v-if="linkProblem" role="alert" class="alert panel">{{ linkProblem }}</p>
-    <p v-else-if="player.errorMessage.value" role="alert" class="alert panel" data-error>
-      {{ player.errorMessage.value }}
-    </p>
+    <ErrorAlert />
     <p v-if="player.progress.value > 0" class="progress" role="status" data-progress>
       <progress :value="player.progress.value" aria-label="Progress of the simulation"></progress> <span
         class="small muted">{{ Math.round(player.progress.value * 100) }} % simulated</span> <button
         type="button" class="small" data-cancel @click="simulator.cancel()">Cancel</button>
     </p>
-    <LessonGuide
-      v-if="showLessons"
-      @close="showLessons = false" @run="openTestcase" @select-tab="tab = $event"
-    />
+    <LessonGuide v-if="showsLessons || player.lesson.value" :open-testcase="openTestcase" @close="toggleLessons" />
     <HistoryView
       v-if="player.history.value"
       :history="player.history.value" can-close
       @close="player.history.value = undefined"
     />
-    <RunView
-      v-else-if="player.currentBranch.value" v-model="tab"
-      :findings="findings" :panels="PANELS" :url-sync="urlSync"
-    />
+    <RunView v-else-if="player.currentBranch.value" :panels="PANELS" :write-link="writeLink" />
     <p v-else class="muted loading" role="status">{{ player.isBusy.value ? 'simulating …' : '' }}</p>
   </main>
   <p v-if="isDraggingFile" class="drop">Drop a testcase or a history</p>
 </template>
 
 <style scoped>
-.alert {
-  padding: 0.7rem 1rem;
-  border-color: var(--bad);
-  white-space: pre-wrap;
-  overflow-wrap: anywhere;
-}
 .progress { display: flex; align-items: center; gap: 0.8rem; }
 progress { flex: 1; height: 6px; accent-color: var(--accent); }
 .loading { min-height: 50vh; display: grid; place-items: center; }

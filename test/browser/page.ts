@@ -82,3 +82,9 @@ export async function timeIs(page: Page, time: number): Promise<void> {
     input.dispatchEvent(new Event('input', { bubbles: true }));
   }, time);
 }
+
+export async function chooseInMenu(page: Page, time: number, node: number, name: string): Promise<void> {
+  await timeIs(page, time);
+  await page.locator(`[data-node="${node}"]`).first().click();
+  await page.getByRole('menuitem', { name }).click();
+}

@@ -57,8 +57,8 @@ async function digestOn(page: Page): Promise<string | null> {
 
 /** Waits until the page shows this as its testcase file. */
 async function fileHas(page: Page, wanted: RegExp): Promise<void> {
-  const file = page.locator('[data-scenario]');
-  while (!wanted.test(await file.inputValue())) await page.waitForTimeout(50);
+  const file = page.locator('[data-scenario] .cm-content');
+  while (!wanted.test(await file.innerText())) await page.waitForTimeout(50);
 }
 
 inBrowser('a run has the same digest and points in the page as on the command line', async (t) => {

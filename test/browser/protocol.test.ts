@@ -1,13 +1,6 @@
-import type { Page } from 'playwright-core';
-import { inBrowser, open, timeIs } from './page.ts';
+import { chooseInMenu, inBrowser, open, timeIs } from './page.ts';
 
 const PHONE = { width: 390, height: 844 };
-
-async function chooseInMenu(page: Page, time: number, node: number, name: string): Promise<void> {
-  await timeIs(page, time);
-  await page.locator(`[data-node="${node}"]`).first().click();
-  await page.getByRole('menuitem', { name }).click();
-}
 
 inBrowser('the menu of a node brings its membership table into sight, which follows the time', async (t) => {
   const { page, complaints } = await open('', PHONE);

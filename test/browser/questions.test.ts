@@ -97,24 +97,6 @@ inBrowser('the charts follow the stretch of time', async (t) => {
   await page.close();
 });
 
-inBrowser('the back button goes to what was shown before', async (t) => {
-  const { page } = await open(linkTo('read.conf'));
-  await headline(page).getByText('failed at tick 245').waitFor();
-  await page.waitForURL(/at=225/);
-  await page.locator('[data-tab="nodes"]').click();
-  await page.waitForURL(/tab=nodes/);
-  await page.locator('[data-testcase]').click();
-  await page.locator('[data-search]').fill('One node crashes, and all');
-  await page.keyboard.press('Enter');
-  await page.waitForURL(/file=singlefailure/);
-  await page.goBack();
-  await headline(page).getByText('failed at tick 245').waitFor();
-  t.is(await page.locator('[data-tab="nodes"]').getAttribute('aria-selected'), 'true');
-  await page.goBack();
-  await page.locator('[data-tab="story"][aria-selected="true"]').waitFor();
-  await page.close();
-});
-
 /** Lets go of a file over the page. */
 async function drop(page: Page, name: string, text: string): Promise<void> {
   await page.evaluate(
@@ -199,21 +181,6 @@ inBrowser(
     await page.close();
   },
 );
-
-inBrowser('an edited testcase runs in the page, and a mistake in it is reported with its line', async (t) => {
-  const { page, complaints } = await open(linkTo('read.conf'));
-  await page.locator('[data-tab="scenario"]').click();
-  const file = page.locator('[data-scenario]');
-  while (!(await file.inputValue()).includes('faults:')) await page.waitForTimeout(50);
-  await file.fill('title: Mine\ncluster: { nodes: 3 }\nfaults:\n  - { at: 300, crash: n9 }\nend: 500\n');
-  await page.locator('[data-run]').click();
-  t.regex((await page.locator('[data-error]').textContent()) ?? '', /scenario\.yaml:4.*n9/);
-  await file.fill('title: Mine\ncluster: { nodes: 3 }\nfaults:\n  - { at: 300, crash: n3 }\nend: 500\n');
-  await page.locator('[data-run]').click();
-  await headline(page).getByText('Nothing failed: the group went through 1 crash').waitFor();
-  t.deepEqual(complaints, []);
-  await page.close();
-});
 
 inBrowser('the search reads why a testcase exists and its source, and shows its folder', async (t) => {
   const { page } = await open();

@@ -50,6 +50,39 @@ inBrowser(
   },
 );
 
+inBrowser('a report lists the lost keys, and tells of the chosen one what explain prints', async (t) => {
+  const folder = temporaryFolder(t);
+  const { stdout } = await follow(
+    ['explain', READ, '--loss', '0.3', '--seed', '16', '--report', '.'],
+    folder,
+  );
+  const told = [...stdout.matchAll(/^ {2}tick +(\d+) {2}(.*)$/gm)].map(([, tick, text]) => tick + text);
+  const { page, complaints } = await openAt(`file://${join(folder, 'report.html')}`);
+  const steps = page.locator('[data-story] .steps li');
+  await steps.first().waitFor();
+  const shown = await steps.allTextContents();
+  t.true(told.includes('225that leaves no copy on a running node'));
+  t.deepEqual(
+    shown.filter((step) => told.includes(step)),
+    told,
+  );
+  const keys = await page.locator('[data-lost-keys] button').allTextContents();
+  t.like(keys, { length: 12, 0: /what happened to (\w+)/.exec(stdout)?.[1] });
+  await page.locator('[data-lost-keys] button').last().click();
+  await steps.getByText(`create ${keys[11]}`).waitFor();
+  t.regex(
+    await page.locator('[data-headline] h1').innerText(),
+    new RegExp(`LOST. The key ${keys[11]} is lost`),
+  );
+  t.regex(await page.locator('.summary .badge').textContent(), /^12 keys lost/);
+  t.regex(
+    await page.locator('.summary').textContent(),
+    new RegExp(`Lost keys: ${keys.join(', ')}.*leaves no copy`, 's'),
+  );
+  t.deepEqual(complaints, []);
+  await page.close();
+});
+
 inBrowser('for a fork, a report prints the command', async (t) => {
   const { page, complaints } = await openAt(await report(t, READ));
   await page.locator('[data-headline]').getByText('failed at tick 245').waitFor();

@@ -1,11 +1,11 @@
 import test from 'ava';
 import { tick } from '../../src/base/model/time.ts';
 import { sampleCopies } from '../../src/runner/report/session/sample-copies.ts';
+import { createBadge, formatDamage } from '../../src/runner/report/terminal/damage.ts';
 import { simulateHostState } from '../../src/runner/run/host-state.ts';
 import { findFirstDifference } from '../../src/web/branches/branch.ts';
-import { findChangedResults } from '../../src/web/branches/changed-results.ts';
+import { compareOperations } from '../../src/web/branches/changed-results.ts';
 import { createRequestChange, listVerbs } from '../../src/web/branches/request-change.ts';
-import { createBadge, formatDamage } from '../../src/web/findings/damage.ts';
 import { playTestcase } from './play-testcase.ts';
 
 const read = playTestcase('read.conf');
@@ -58,9 +58,7 @@ for (const [file, at] of [
       };
       const fork = playTestcase(file, 1, [createRequestChange(playback, at, request)]);
       t.is(fork.playback.log.tick[findFirstDifference(playback.log, fork.playback.log) ?? -1], at, verb);
-      const added = findChangedResults(playback.operations, fork.playback.operations).filter(
-        ({ before }) => !before,
-      );
+      const added = compareOperations(playback, fork.playback).changed.filter(({ before }) => !before);
       t.deepEqual(
         added.map(({ after }) => [after.key, after.end]),
         [[request.key, 'ok']],

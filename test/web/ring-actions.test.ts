@@ -1,6 +1,6 @@
 import test from 'ava';
 import { getKindCode } from '../../src/runner/report/recording/event-log.ts';
-import { createBranch } from '../../src/web/branches/branch.ts';
+import { openBranch } from '../../src/web/branches/branch.ts';
 import { Player } from '../../src/web/player/player.ts';
 import { RecordedSource } from '../../src/web/recorded/recorded-source.ts';
 import { listNodeActions, listPacketActions } from '../../src/web/ring/actions.ts';
@@ -14,10 +14,11 @@ faults: [{ at: 100, crash: n2, until: 150, disk: lost }]
 end: 400
 `;
 const { playback } = playTestcase('lost-disk.yaml', 1, [], TESTCASE);
-const branch = createBranch(
-  { run: 1, film: playback, tookMs: 0 },
-  { name: 'as written', changes: [], forkedAt: undefined, expectedDigest: undefined },
-);
+const source = {
+  open: async () => ({ run: 1, film: playback, tookMs: 0 }),
+  call: async () => ({ findings: [] }),
+};
+const branch = await openBranch(source, { changes: [] });
 const createPlayer = () =>
   new Player(
     new RecordedSource(() => Promise.reject(new Error('not needed')), {

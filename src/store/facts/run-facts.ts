@@ -78,8 +78,8 @@ export interface RunFacts {
   readonly secondReply?: string;
   /** The sizes of the rings, the largest first. */
   readonly ringSizes: readonly number[];
-  /** One of the lost keys, for `explain`. */
-  readonly lostKey?: string;
+  /** Each lost key, with the crashes that took its last copies. */
+  readonly lostKeys: readonly { readonly key: string; readonly crashes: RunFacts['fatalCrashes'] }[];
   /** The crashes that took the last copies of the lost keys. Empty unless crashes explain every loss. */
   readonly fatalCrashes: readonly { readonly node: NodeId; readonly tick: number }[];
   /** Only the state of a `.conf` run, or of a scenario with `checkState`, is checked. */

@@ -5,10 +5,9 @@
 import { computed, ref, watch } from 'vue';
 import type { OperationBar } from '../../runner/report/recording/playback.ts';
 import type { Branch } from '../branches/branch.ts';
-import { markViolations } from '../findings/finding-events.ts';
+import { isAboutOperation, markViolations } from '../findings/finding-events.ts';
 import { usePlayer } from '../player/player.ts';
 import { listAxisTicks, type TimeRange } from '../player/time-range.ts';
-import { useAsync } from '../player/use-async.ts';
 import LegibleText from '../style/legible-text.vue';
 import { Palette } from '../style/palette.ts';
 import { useCanvas } from '../style/use-canvas.ts';
@@ -20,12 +19,9 @@ import { useTimeZoom } from './use-time-zoom.ts';
 const props = defineProps<{
   /** The run to draw: the original, or a rerun with changes. */
   branch: Branch;
-  /** Request numbers of the operations whose result differs in the compared run. */
-  changedRequests: ReadonlySet<number>;
-  /** Draws a single lane. Used for the compared run. */
-  isCompact?: boolean;
+  /** The parent of the current fork gets a single lane. */
+  isParent?: boolean;
 }>();
-const emit = defineEmits<{ selectOperation: [operation: OperationBar] }>();
 
 const AXIS_LABEL_SPACING_PX = 80;
 /** The room that a tooltip needs; near the right edge it is shifted left. */
@@ -43,14 +39,15 @@ const palette = new Palette();
 const canvas = ref<HTMLCanvasElement>();
 const { size, repaint } = useCanvas(canvas, paint);
 const width = computed(() => Math.max(1, size.value.width));
-const laneCount = computed(() => (props.isCompact ? 1 : LANE_COUNT));
+const laneCount = computed(() => (props.isParent ? 1 : LANE_COUNT));
 const stabilizations = computed(() => props.branch.playback.stabilizations);
 const height = computed(() => getBandHeight(laneCount.value + (stabilizations.value.length > 0 ? 1 : 0)));
 const faults = computed(() => listFaultIntervals(props.branch.playback));
-const summary = useAsync(() => player.runSource.call('getFindings', props.branch.runId));
-const operations = computed(() =>
-  markViolations(props.branch.playback.operations, summary.value?.findings ?? []),
-);
+const operations = computed(() => markViolations(props.branch.playback.operations, props.branch.findings));
+const changedRequests = computed(() => {
+  const changed = player.comparison.value?.changed ?? [];
+  return new Set(changed.flatMap(({ before, after }) => (props.isParent ? before : after)?.request ?? []));
+});
 const bars = computed(() =>
   placeBars(operations.value, player.visibleRange.value, {
     timelineWidth: width.value,
@@ -71,12 +68,12 @@ function paint(ctx: CanvasRenderingContext2D) {
     faults: faults.value,
     bars: bars.value,
     stabilizations: stabilizations.value,
-    changedRequests: props.changedRequests,
+    changedRequests: changedRequests.value,
   };
   paintBand(ctx, frame, palette);
 }
 // A change of the view or the size also recomputes `bars`, so it needs no entry here.
-watch([bars, faults, player.time, () => props.changedRequests], repaint);
+watch([bars, faults, player.time, changedRequests], repaint);
 
 /** Dragging seeks instead of panning on the axis, and anywhere when fully zoomed out. */
 const isScrubArea = (y: number) => !player.isZoomed || y > height.value - SCRUB_HEIGHT_PX;
@@ -122,7 +119,15 @@ function handlePointerUp(event: PointerEvent) {
   if (lastPress === undefined || lastPress.hasMoved) return;
   const clickedBar = findBarAt(bars.value, event.offsetX, event.offsetY);
   if (clickedBar === undefined) player.pauseAt(tickAt(event.offsetX));
-  else emit('selectOperation', clickedBar.operation);
+  else selectOperation(clickedBar.operation);
+}
+
+/** Selects the failure that belongs to the operation, if there is one. Otherwise seeks to the operation. */
+function selectOperation(operation: OperationBar) {
+  const finding = props.branch.findings.find((candidate) => isAboutOperation(candidate, operation));
+  if (finding !== undefined && !props.isParent) return player.selectFinding(finding);
+  if (operation.key !== undefined) player.selectedKey.value = operation.key;
+  player.pauseAt(props.branch.times.timeAfter(operation.requestEvent));
 }
 </script>
 

@@ -1,15 +1,14 @@
 <script setup lang="ts">
-// The playback controls and the band (timeline) of the current run. When two runs are compared, the second
-// gets its own band below. A visually hidden slider makes seeking accessible by keyboard.
+// The playback controls and the band (timeline) of the current run. The parent of a fork gets its own
+// band below. A visually hidden slider makes seeking accessible by keyboard.
 
-import { computed } from 'vue';
 import { formatCount } from '../../base/lib/words.ts';
-import type { OperationBar } from '../../runner/report/recording/playback.ts';
+import type { Branch } from '../branches/branch.ts';
 import { usePlayer } from '../player/player.ts';
 import { SPEEDS } from '../player/speeds.ts';
 import TimeBand from './time-band.vue';
 
-const emit = defineEmits<{ selectOperation: [operation: OperationBar] }>();
+defineProps<{ branch: Branch }>();
 
 /** SVG paths of the button icons, in a 16 by 16 box. */
 const ICONS = {
@@ -20,8 +19,6 @@ const ICONS = {
 };
 
 const player = usePlayer();
-/** The request numbers of the operations whose result differs between the two compared runs. */
-const changedRequests = computed(() => new Set(player.changedResults.value.map(({ request }) => request)));
 
 function handleSliderInput(event: Event) {
   player.pauseAt(Number((event.target as HTMLInputElement).value));
@@ -65,17 +62,10 @@ function handleSliderInput(event: Event) {
         :aria-valuetext="`tick ${player.tick.value} of ${player.fullRange.to - 1}`"
         @input="handleSliderInput"
       />
-      <TimeBand
-        v-if="player.currentBranch.value"
-        :branch="player.currentBranch.value" :changed-requests="changedRequests"
-        @select-operation="emit('selectOperation', $event)"
-      />
-      <template v-if="player.comparedBranch.value">
-        <span class="small muted compared-name">{{ player.comparedBranch.value.name }}</span>
-        <TimeBand
-          :branch="player.comparedBranch.value" :changed-requests="changedRequests" is-compact
-          @select-operation="emit('selectOperation', $event)"
-        />
+      <TimeBand :branch="branch" />
+      <template v-if="branch.parent">
+        <span class="small muted compared-name">{{ branch.parent.name }}</span>
+        <TimeBand :branch="branch.parent" is-parent />
       </template>
       <button
         v-if="player.isZoomed"

@@ -1,20 +1,26 @@
 import type { ScenarioChange } from '../../runner/report/recording/change.ts';
 import type { EventLog } from '../../runner/report/recording/event-log.ts';
+import type { RunFindings } from '../../runner/report/recording/finding.ts';
 import type { Playback } from '../../runner/report/recording/playback.ts';
-import type { OpenedRun } from '../../runner/report/session/simulator.ts';
+import type { RunRequest } from '../../runner/report/session/simulator.ts';
+import type { RunSource } from '../simulator/run-source.ts';
 import { EventTimes } from '../world/event-times.ts';
 import { PacketIndex } from '../world/packet-index.ts';
 import { WorldTimeline } from '../world/world-timeline.ts';
+import { describeChanges } from './describe-changes.ts';
 
 /**
  * A run that is open in the player. The first branch is the original run; every other is a fork, a rerun with
  * changes.
  */
-export interface Branch {
+export interface Branch extends RunFindings {
   /** The run's ID in the `RunSource`. */
   readonly runId: number;
   /** The display name: `as written`, or a summary of the changes. */
   readonly name: string;
+  /** The run that a fork came from, and is compared with. */
+  readonly parent: Branch | undefined;
+  /** Those of the parent, followed by the fork's own. */
   readonly changes: readonly ScenarioChange[];
   readonly playback: Playback;
   /** How long the simulation took. */
@@ -24,23 +30,41 @@ export interface Branch {
   /** Converts between playback times and event counts. */
   readonly times: EventTimes;
   readonly packetIndex: PacketIndex;
-  /** The tick at which the fork departs from its parent; undefined for the original run. */
-  readonly forkedAt: number | undefined;
-  /** The digest in the link that opened this branch, if any, to compare with the actual digest. */
-  readonly expectedDigest: string | undefined;
+  /** The tick at which a fork departs from its parent; 0 for the original run. */
+  readonly forkedAt: number;
 }
 
-/** The properties of a branch that cannot be derived from its run. */
-type BranchMetadata = Pick<Branch, 'name' | 'changes' | 'forkedAt' | 'expectedDigest'>;
+/** A fork as a link holds it. */
+export interface Fork {
+  /** The index of the parent among the branches, where 0 is the original run. */
+  readonly parent: number;
+  readonly added: readonly ScenarioChange[];
+}
 
-/** Creates a branch from an opened run, building the indexes that the views need for seeking. */
-export function createBranch(
-  { run: runId, film: playback, tookMs }: OpenedRun,
-  metadata: BranchMetadata,
-): Branch {
+export function listForks(branches: readonly Branch[]): readonly Fork[] {
+  return branches.flatMap(({ parent, changes }) =>
+    parent ? [{ parent: branches.indexOf(parent), added: changes.slice(parent.changes.length) }] : [],
+  );
+}
+
+export function findBranch(
+  branches: readonly Branch[],
+  changes: readonly ScenarioChange[],
+): Branch | undefined {
+  return branches.find((branch) => JSON.stringify(branch.changes) === JSON.stringify(changes));
+}
+
+/** Runs a request, and builds the indexes that the views need for seeking. */
+export async function openBranch(source: RunSource, request: RunRequest, parent?: Branch): Promise<Branch> {
+  const { run: runId, film: playback, tookMs } = await source.open(request);
+  const added = request.changes.slice(parent?.changes.length);
   return {
-    ...metadata,
+    ...(await source.call('getFindings', runId)),
     runId,
+    name: parent ? describeChanges(added, parent.playback, playback) : 'as written',
+    parent,
+    changes: request.changes,
+    forkedAt: parent ? Math.min(...added.map(({ at }) => at)) : 0,
     playback,
     tookMs,
     timeline: new WorldTimeline(playback),

@@ -2,6 +2,7 @@ import { formatCount } from '../../base/lib/words.ts';
 import { isRemoval, type ScenarioChange } from '../../runner/report/recording/change.ts';
 import type { Playback } from '../../runner/report/recording/playback.ts';
 import { renameHosts } from '../../sim/scenario/format/rename-hosts.ts';
+import { formatKey } from '../../sim/trace/format/name.ts';
 import { findRemovedFaults } from '../world/fault-intervals.ts';
 import { HOST_BUTTONS } from './fault-changes.ts';
 import { REQUEST_VERBS } from './request-change.ts';
@@ -79,7 +80,7 @@ function describeRequest({ operation = {} }: Fields): string | undefined {
   const fields = operation as Fields;
   const verb = REQUEST_VERBS.find((name) => name in fields);
   const { by = 'any' } = fields;
-  return verb && `${by === 'any' ? 'a node' : by} is asked to ${verb} ${fields[verb]}`;
+  return verb && `${by === 'any' ? 'a node' : by} is asked to ${verb} ${formatKey(`${fields[verb]}`)}`;
 }
 
 function describeSlowdown({ slow: hosts, by: delayTicks }: Fields): string | undefined {

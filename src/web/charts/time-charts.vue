@@ -14,7 +14,11 @@ const charts = useAsync(async () => {
   const recordCounts = await player.runSource.call('getRecordCounts', branch.runId);
   const balanceCharts = recordCounts === undefined ? [] : [buildBalanceChart(recordCounts)];
   const copyCharts = buildCopyCharts(await player.runSource.call('getCopySamples', branch.runId));
-  return [...copyCharts, ...buildOperationCharts(branch), buildAgreementChart(branch), ...balanceCharts];
+  const agreement = buildAgreementChart(branch);
+  // A run without operations would begin with empty charts.
+  return [...copyCharts, ...buildOperationCharts(branch), agreement, ...balanceCharts].filter(
+    (chart) => chart === agreement || chart.lines.some(({ values }) => values.some(Boolean)),
+  );
 });
 </script>
 

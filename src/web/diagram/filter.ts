@@ -6,6 +6,8 @@ import { listMessageGroups, type MessageGroup } from '../world/families.ts';
 export const filter = {
   /** What the user has chosen, by the label of the group. */
   isShownByLabel: reactive(new Map<string, boolean>()),
+  /** The text that the event list searches for. */
+  query: ref(''),
   /** If set, only events that involve this node are shown. */
   onlyNode: ref<number>(),
   /** If set, the diagram shows only the messages between these two nodes, and gossip is not hidden by default. */

@@ -1,7 +1,7 @@
 import type { RunFindings } from '../../runner/report/recording/finding.ts';
 import type { OperationBar } from '../../runner/report/recording/playback.ts';
 
-/** A failure in a run: a failed client operation, or a violation that a checker found. */
+/** A failure in a run: a failed client operation, a lost key, or a violation that a checker found. */
 export type ShownFinding = RunFindings['findings'][number];
 
 /** Only the finding of a checker has a row in the verdict table. */

@@ -4,37 +4,36 @@
 // faults that caused it, and step through the failures.
 
 import { computed } from 'vue';
-import { describeChangedResults } from '../branches/changed-results.ts';
+import { formatDamage } from '../../runner/report/terminal/damage.ts';
+import type { Branch } from '../branches/branch.ts';
+import { describeComparison } from '../branches/changed-results.ts';
 import { useCopy } from '../controls/use-copy.ts';
-import type { UrlSync } from '../link/use-url-sync.ts';
 import { usePlayer } from '../player/player.ts';
 import { speedToFollow } from '../player/speeds.ts';
 import LegibleText from '../style/legible-text.vue';
-import { formatDamage } from './damage.ts';
 import { describeUnmetExpectations } from './unmet-expectations.ts';
-import type { Findings } from './use-findings.ts';
 
-const props = defineProps<{ findings: Findings; urlSync: UrlSync }>();
+const props = defineProps<{ branch: Branch; writeLink: () => Promise<void> }>();
 
 const player = usePlayer();
-const selectedFinding = computed(() => props.findings.selected.value);
-const { outcome, changedResults } = player;
+const { outcome, comparison, selectedFinding, findingsInOrder } = player;
 const { copyStatus, copy } = useCopy();
-/** The name of the current fork and its effect on clients, while it is being compared with another run. */
-const fork = computed(() => {
-  const branch = player.currentBranch.value;
-  if (branch?.forkedAt === undefined || player.comparedBranch.value === undefined) return undefined;
-  const remainingFailure = changedResults.value.length === 0 ? selectedFinding.value?.what : undefined;
-  const effect = remainingFailure
-    ? `The failure remains. ${remainingFailure}`
-    : describeChangedResults(changedResults.value);
-  return { name: branch.name, effect };
+/** What the current fork does to clients; undefined for the original run. */
+const forkEffect = computed(() => {
+  const effect = comparison.value && describeComparison(comparison.value);
+  if (effect !== '') return effect;
+  const finding = selectedFinding.value;
+  if (finding === undefined || finding.isLostKey || finding.to < props.branch.forkedAt)
+    return 'Every operation ends as before';
+  const remains = props.branch.parent?.findings.some(({ what }) => what === finding.what);
+  return remains ? `The failure remains. ${finding.what}` : finding.what;
 });
 
 /** A note that the selected failure is expected, since some testcases demonstrate a failure on purpose. */
 const remark = computed(() => {
   const { verdict, rows = [] } = outcome.value ?? {};
-  if (selectedFinding.value === undefined || player.currentBranch.value?.forkedAt !== undefined) return '';
+  if (selectedFinding.value === undefined || selectedFinding.value.isLostKey || props.branch.parent)
+    return '';
   // A checker's finding has a row in the verdict table; a failed operation has none.
   const { row: rowIndex } = selectedFinding.value;
   if (rowIndex === undefined) return verdict === 'holds' ? 'The testcase expects or allows this.' : '';
@@ -43,18 +42,10 @@ const remark = computed(() => {
 const damage = computed(() => {
   const facts = outcome.value?.facts;
   // An own node's impossible state is a finding of its own.
-  const isFinding = !fork.value && props.findings.inOrder.value.some(({ steps }) => steps);
+  const isFinding = !props.branch.parent && props.branch.findings.some(({ steps }) => steps);
   return formatDamage(facts && isFinding ? { ...facts, violations: [] } : facts);
 });
 const unmetExpectations = computed(() => outcome.value && describeUnmetExpectations(outcome.value));
-/** The 1-based position of the selected failure among all failures; 0 if none is selected. */
-const failurePosition = computed(() => {
-  const findingsInOrder = props.findings.inOrder.value;
-  return {
-    ordinal: selectedFinding.value === undefined ? 0 : findingsInOrder.indexOf(selectedFinding.value) + 1,
-    total: findingsInOrder.length,
-  };
-});
 const SHARE_LABELS = {
   idle: 'Copy link to this moment',
   copied: 'Link copied',
@@ -62,7 +53,7 @@ const SHARE_LABELS = {
 };
 
 async function copyLink() {
-  await props.urlSync.write();
+  await props.writeLink();
   await copy(location.href);
 }
 
@@ -91,7 +82,11 @@ const whatIfLabel = computed(() => {
 async function forkWithoutCause() {
   const finding = selectedFinding.value;
   if (finding === undefined) return;
-  await player.fork([{ at: Math.floor(finding.from), without: finding.acts }], whatIfLabel.value);
+  await player.fork(
+    props.branch,
+    [{ at: Math.floor(finding.from), without: finding.acts }],
+    whatIfLabel.value,
+  );
 }
 </script>
 
@@ -99,43 +94,45 @@ async function forkWithoutCause() {
   <section class="headline" aria-label="What happened" aria-live="polite" data-headline>
     <h1>
       <LegibleText v-if="damage" class="what damage" :text="damage" />
-      <template v-if="fork">
-        <span class="name"><LegibleText :text="fork.name" />:</span> <LegibleText :text="fork.effect" />
+      <template v-if="branch.parent">
+        <span class="name"><LegibleText :text="branch.name" />:</span> <LegibleText :text="forkEffect" />
       </template>
       <template v-else-if="selectedFinding">
         <LegibleText class="what" :text="selectedFinding.what" />
         <template v-if="selectedFinding.why">: <LegibleText class="why" :text="selectedFinding.why" /></template>
       </template>
-      <template v-else-if="findings.summary.value">
-        <LegibleText :text="unmetExpectations ?? (damage ? '' : findings.summary.value.survival)" />
-      </template>
-      <span v-else class="muted">…</span>
+      <LegibleText v-else :text="unmetExpectations ?? (damage ? '' : branch.survival)" />
     </h1>
     <div class="buttons">
       <button
-        v-if="selectedFinding && !fork"
+        v-if="selectedFinding && !branch.parent"
         type="button" class="primary" data-show
         @click="playFailure"
       >Show me</button>
       <button
-        v-if="selectedFinding && selectedFinding.acts.length > 0 && !fork"
+        v-if="selectedFinding && selectedFinding.acts.length > 0 && !branch.parent"
         type="button" data-fork-without-cause
         @click="forkWithoutCause"
       >
         {{ whatIfLabel }}
       </button>
-      <button v-if="fork" type="button" @click="player.showOriginal()">Back to the run as written</button>
+      <button
+        v-if="branch.parent && player.originalBranch" type="button"
+        @click="player.switchTo(player.originalBranch)"
+      >Back to the run as written</button>
       <button type="button" data-share @click="copyLink">{{ SHARE_LABELS[copyStatus] }}</button>
-      <span v-if="failurePosition.total > 1" class="steps small">
+      <span v-if="findingsInOrder.length > 1" class="steps small">
         <button
           type="button" class="quiet" aria-label="Previous failure" title="Previous failure (p)"
-          @click="findings.step(-1)"
+          @click="player.stepFinding(-1)"
         >‹</button>
-        <span class="numbers">{{ failurePosition.ordinal || '–' }} of {{ failurePosition.total }} failures</span>
+        <span class="numbers">
+          {{ selectedFinding ? findingsInOrder.indexOf(selectedFinding) + 1 : '–' }} of {{ findingsInOrder.length }} failures
+        </span>
         <button
           type="button" class="quiet" aria-label="Next failure" title="Next failure (n)"
           data-next-failure
-          @click="findings.step(1)"
+          @click="player.stepFinding(1)"
         >›</button>
       </span>
       <span v-if="player.isBusy.value" class="small muted" data-busy>simulating …</span>

@@ -2,42 +2,32 @@
 // The lessons panel: lists the guided tours, and steps through the selected one by running its testcase and
 // moving the player to each step.
 
-import { computed, ref, watch } from 'vue';
+import { computed } from 'vue';
 import { usePlayer } from '../player/player.ts';
-import type { Tab } from '../player/tabs.ts';
-import { LESSONS, type Lesson } from './lessons.ts';
+import { LESSONS } from './lessons.ts';
 
-const emit = defineEmits<{ close: []; run: [file: string]; selectTab: [tab: Tab] }>();
+const props = defineProps<{ openTestcase: (file: string) => Promise<boolean> }>();
+const emit = defineEmits<{ close: [] }>();
 
+// The player ends the lesson when it shows another run.
 const player = usePlayer();
-const lesson = ref<Lesson>();
-const stepIndex = ref(0);
+const lessonIndex = computed(() => player.lesson.value?.index ?? -1);
+const stepIndex = computed(() => player.lesson.value?.step ?? 0);
+const lesson = computed(() => LESSONS[lessonIndex.value]);
 const step = computed(() => lesson.value?.steps[stepIndex.value]);
 
-/** True from the start of a lesson until its run is displayed, when the first step can be shown. */
-let isLoadingRun = false;
-
-function startLesson(selectedLesson: Lesson) {
-  lesson.value = selectedLesson;
-  stepIndex.value = 0;
-  isLoadingRun = true;
-  emit('run', selectedLesson.testcase);
+async function startLesson(index: number, testcase: string) {
+  if (await props.openTestcase(testcase)) goToStep(0, index);
 }
 
-// Show the first step once the lesson's run has opened.
-watch(player.currentBranch, () => {
-  if (isLoadingRun) goToStep(stepIndex.value);
-  isLoadingRun = false;
-});
-
-function goToStep(index: number) {
-  stepIndex.value = index;
+function goToStep(position: number, index = lessonIndex.value) {
+  player.lesson.value = { index, step: position };
   if (step.value === undefined) return;
   const { tick, tab, node, key } = step.value;
   if (key !== undefined) player.selectedKey.value = key;
+  if (tab !== undefined) player.tab.value = tab;
   player.selectedNode.value = node;
   player.pauseAt(tick);
-  if (tab !== undefined) emit('selectTab', tab);
 }
 </script>
 
@@ -45,15 +35,15 @@ function goToStep(index: number) {
   <section class="lessons panel" aria-label="Lessons" data-lessons>
     <div class="row">
       <h2>{{ lesson?.title ?? `${LESSONS.length} lessons` }}</h2>
-      <button v-if="lesson" type="button" class="small quiet" @click="lesson = undefined">all lessons</button>
+      <button v-if="lesson" type="button" class="small quiet" @click="player.lesson.value = undefined">all lessons</button>
       <button
         type="button" class="small quiet" aria-label="Close the lessons"
         @click="emit('close')"
       >✕</button>
     </div>
     <ol v-if="!lesson" class="lesson-list">
-      <li v-for="entry in LESSONS" :key="entry.title">
-        <button type="button" @click="startLesson(entry)">
+      <li v-for="(entry, index) in LESSONS" :key="entry.title">
+        <button type="button" @click="startLesson(index, entry.testcase)">
           <b>{{ entry.title }}</b>
           <span class="small muted">{{ entry.summary }}</span>
         </button>

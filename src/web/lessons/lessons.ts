@@ -111,7 +111,7 @@ export const LESSONS: readonly Lesson[] = [
     testcase: 'quorum/a-read-writes-back-what-it-answers.yaml',
     steps: [
       {
-        tick: 320,
+        tick: 345,
         tab: 'key',
         key: 'k0',
         text: 'A quarter of all packets are heavily delayed, so a write has often reached one replica but not yet the others. Older versions are marked in the table.',

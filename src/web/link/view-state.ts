@@ -1,48 +1,60 @@
-import type { TimeRange } from '../player/time-range.ts';
+/** The part of a link that says how its run is viewed. */
 
-/** The UI state stored in a link next to the run itself: the playback time, selection, tab and zoom. */
-export interface ViewState {
-  /** The playback time in ticks. */
-  readonly time: number | undefined;
-  readonly node: number | undefined;
-  readonly key: string | undefined;
-  readonly tab: string | undefined;
-  /** Undefined for the whole run. */
-  readonly visibleRange: TimeRange | undefined;
-}
+import type { Player } from '../player/player.ts';
+import { TABS } from '../player/tabs.ts';
 
-/** Encodes the UI state as `&name=value` pairs to append to the run's URL fragment. */
-export function formatViewState({ time, node, key, tab, visibleRange }: ViewState): string {
+/** A change of these fields is a step that the back button undoes. */
+export function formatPage({ tab, selectedNode, lesson }: Player): string {
   const fields = new URLSearchParams();
-  if (time !== undefined) fields.set('at', formatTime(time));
-  if (node !== undefined) fields.set('node', `${node}`);
-  if (key !== undefined) fields.set('key', key);
-  if (tab !== undefined) fields.set('tab', tab);
-  if (visibleRange !== undefined) {
-    fields.set('from', formatTime(visibleRange.from));
-    fields.set('to', formatTime(visibleRange.to));
+  if (selectedNode.value !== undefined) fields.set('node', `${selectedNode.value}`);
+  fields.set('tab', tab.value);
+  if (lesson.value !== undefined) {
+    fields.set('lesson', `${lesson.value.index}`);
+    fields.set('step', `${lesson.value.step}`);
   }
-  return fields.size === 0 ? '' : `&${fields}`;
+  return `${fields}`;
 }
 
-/** Rounds to three decimals, which keeps links short. */
+export function formatView(player: Player): string {
+  const { currentBranch, selectedFinding, selectedKey, visibleRange } = player;
+  const fields = new URLSearchParams(`at=${formatTime(player.time.value)}&${formatPage(player)}`);
+  fields.set('key', selectedKey.value ?? '');
+  if (selectedFinding.value !== undefined)
+    fields.set('finding', `${currentBranch.value?.findings.indexOf(selectedFinding.value)}`);
+  if (player.isZoomed) {
+    fields.set('from', formatTime(visibleRange.value.from));
+    fields.set('to', formatTime(visibleRange.value.to));
+  }
+  return `${fields}`;
+}
+
+/** Three decimals keep links short. Rounding down could undo the event that has just happened. */
 function formatTime(time: number): string {
-  return `${Math.round(time * 1000) / 1000}`;
+  return `${Math.abs(Math.ceil(time * 1000 - 1e-6)) / 1000}`;
 }
 
-/** Parses the UI state from a URL fragment. Missing and invalid fields become undefined. */
-export function parseViewState(fragment: string): ViewState {
+/** Applies a link's view to a run that has just been opened. Missing and invalid fields keep their defaults. */
+export function applyView(player: Player, fragment: string): void {
   const fields = new URLSearchParams(fragment.replace(/^#/, ''));
-  const getNumber = (name: string): number | undefined => {
-    const text = fields.get(name);
-    return text !== null && /^\d{1,9}(\.\d{1,6})?$/.test(text) ? Number(text) : undefined;
-  };
-  const [from, to] = [getNumber('from'), getNumber('to')];
-  return {
-    time: getNumber('at'),
-    node: getNumber('node'),
-    key: fields.get('key') ?? undefined,
-    tab: fields.get('tab') ?? undefined,
-    visibleRange: from !== undefined && to !== undefined && from < to ? { from, to } : undefined,
-  };
+  const [time, node, finding, index, step, from, to] = [
+    'at',
+    'node',
+    'finding',
+    'lesson',
+    'step',
+    'from',
+    'to',
+  ]
+    .map((name) => fields.get(name) ?? '')
+    .map((text) => (/^\d{1,9}(\.\d{1,6})?$/.test(text) ? Number(text) : undefined));
+  player.tab.value = TABS.find((name) => name === fields.get('tab')) ?? 'story';
+  player.selectedNode.value = node;
+  if (index !== undefined && step !== undefined) player.lesson.value = { index, step };
+  if (finding !== undefined) player.selectFinding(player.currentBranch.value?.findings[finding]);
+  if (fields.has('key')) player.selectedKey.value = fields.get('key') || undefined;
+  if (time === undefined) return;
+  player.pauseAt(time);
+  player.setVisibleRange(
+    from !== undefined && to !== undefined && from < to ? { from, to } : player.fullRange,
+  );
 }

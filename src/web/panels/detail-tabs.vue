@@ -3,19 +3,25 @@
 // the others.
 
 import { type Component, computed, defineAsyncComponent } from 'vue';
-import type { Findings } from '../findings/use-findings.ts';
+import { usePlayer } from '../player/player.ts';
 import { TABS, type Tab } from '../player/tabs.ts';
+import { useAsync } from '../player/use-async.ts';
 import StoryPanel from '../story/story-panel.vue';
 import EventList from './event-list.vue';
 
 const MessageDiagram = defineAsyncComponent(() => import('../diagram/message-diagram.vue'));
 
-const tab = defineModel<Tab>({ required: true });
 const props = defineProps<{
-  findings: Findings;
   /** Components for the optional tabs. A tab without a component is hidden. */
   panels: Readonly<Partial<Record<Tab, Component>>>;
 }>();
+const player = usePlayer();
+const { tab } = player;
+/** The explanation of the selected finding; undefined while loading, and null if there is none. */
+const story = useAsync(async () => {
+  const [finding, findings = []] = [player.selectedFinding.value, player.currentBranch.value?.findings];
+  return (finding && (await player.query('explainFinding', findings.indexOf(finding)))) ?? null;
+});
 const BUILT_IN_TABS: readonly Tab[] = ['story', 'events', 'messages'];
 const tabs = computed(() =>
   TABS.filter((name) => BUILT_IN_TABS.includes(name) || props.panels[name] !== undefined),
@@ -49,9 +55,9 @@ function handleArrowKey(event: KeyboardEvent) {
       </button>
     </div>
     <div id="detail" role="tabpanel" :aria-labelledby="`tab-${activeTab}`" tabindex="0">
-      <StoryPanel v-if="activeTab === 'story'" :findings="findings" />
+      <StoryPanel v-if="activeTab === 'story'" :story="story" />
       <EventList v-else-if="activeTab === 'events'" />
-      <MessageDiagram v-else-if="activeTab === 'messages'" :story="findings.story.value" />
+      <MessageDiagram v-else-if="activeTab === 'messages'" :story="story ?? undefined" />
       <component :is="panels[activeTab]" v-else />
     </div>
   </aside>

@@ -21,7 +21,7 @@ const LINE_HEIGHT_PX = 26;
 const player = usePlayer();
 const log = computed(() => player.currentBranch.value?.playback.log);
 const scrollContainer = ref<HTMLElement>();
-const query = ref('');
+const { query } = filter;
 const { matches: searchMatches, isSearching } = useEventSearch(player, query);
 
 /** The event shown in each row of the list. */

@@ -82,20 +82,18 @@ function isCrashed(node: number): boolean {
   return player.world.value?.nodeStates[row] === 'crashed';
 }
 
-function handleKeyInput(event: Event) {
-  const { value } = event.target as HTMLInputElement;
-  player.selectedKey.value = value === '' ? undefined : value;
-}
+const typedKey = computed({
+  get: () => player.selectedKey.value ?? '',
+  set: (key) => {
+    player.selectedKey.value = key || undefined;
+  },
+});
 </script>
 
 <template>
   <div class="key">
     <label class="small">key
-      <input
-        type="text" list="keys" class="mono" :value="player.selectedKey.value ?? ''" spellcheck="false"
-        autocomplete="off" data-key
-        @change="handleKeyInput"
-      />
+      <input v-model.lazy="typedKey" type="text" list="keys" class="mono" spellcheck="false" autocomplete="off" data-key />
     </label>
     <datalist id="keys">
       <option v-for="key in keys.slice(0, MAX_SUGGESTIONS)" :key="key" :value="key"></option>

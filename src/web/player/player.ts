@@ -2,17 +2,20 @@ import { computed, type InjectionKey, inject, type Ref, ref, type ShallowRef, sh
 import { must } from '../../base/lib/assert.ts';
 import type { ScenarioChange } from '../../runner/report/recording/change.ts';
 import { getNodeName } from '../../runner/report/recording/playback.ts';
-import type { OpenedRun, RunRequest, Simulator } from '../../runner/report/session/simulator.ts';
+import type { RunRequest, Simulator } from '../../runner/report/session/simulator.ts';
 import type { HistoryReport } from '../../runner/report/terminal/history-report.ts';
-import { type Branch, createBranch } from '../branches/branch.ts';
-import { findChangedResults } from '../branches/changed-results.ts';
-import { describeChanges } from '../branches/describe-changes.ts';
-import type { ArgsOf, RunMethod, RunSource } from '../simulator/run-source.ts';
-import { CancelledRun } from '../simulator/simulator-threads.ts';
+import { type Branch, type Fork, findBranch, listForks, openBranch } from '../branches/branch.ts';
+import { compareOperations } from '../branches/changed-results.ts';
+import type { ShownFinding } from '../findings/finding-events.ts';
+import { type ArgsOf, CancelledRun, type RunMethod, type RunSource } from '../simulator/run-source.ts';
+import { listFaultIntervals } from '../world/fault-intervals.ts';
 import type { WorldState } from '../world/world-state.ts';
 import { NORMAL_SPEED } from './speeds.ts';
+import type { Tab } from './tabs.ts';
 import { clampView, followTime, type TimeRange, viewAround, zoomView } from './time-range.ts';
 
+/** Each fork holds a thread, and a link runs all of them again. */
+const MAX_FORKS = 50;
 /** Limits for auto-playing a new fork: the time before a late effect and after it, and the length. */
 const FORK_TICKS = { leadIn: 10, leadOut: 5, min: 30, max: 120 };
 
@@ -30,8 +33,11 @@ export class Player {
   /** The original run, followed by its forks. */
   readonly branches: ShallowRef<readonly Branch[]> = shallowRef([]);
   readonly currentBranch: ShallowRef<Branch | undefined> = shallowRef();
-  /** The branch displayed next to the current one for comparison, at the same playback time. */
-  readonly comparedBranch: ShallowRef<Branch | undefined> = shallowRef();
+  /** The digest that the link has promised for the current branch. */
+  readonly expectedDigest = ref<string>();
+  readonly tab = ref<Tab>('story');
+  /** The lesson that narrates the current branch, by its index and that of its step. */
+  readonly lesson = shallowRef<{ readonly index: number; readonly step: number }>();
   /** The playback time in fractional ticks. */
   readonly time = ref(0);
   readonly isPlaying = ref(false);
@@ -42,18 +48,19 @@ export class Player {
   readonly selectedNode: Ref<number | undefined> = ref();
   /** The key whose replicas are highlighted. */
   readonly selectedKey: Ref<string | undefined> = ref();
-  /** The nodes that the selected failure of membership is about. */
-  readonly markedNodes: ShallowRef<readonly number[]> = shallowRef([]);
+  /** One of the current branch's findings. */
+  readonly selectedFinding = shallowRef<ShownFinding>();
   /** A checked history, shown instead of a run. */
   readonly history: ShallowRef<HistoryReport | undefined> = shallowRef();
   readonly isBusy = ref(false);
-  readonly errorMessage = ref('');
+  /** Why the user's last action has failed. */
+  readonly error = shallowRef<Error>();
   /** A fork that the user requested but this page cannot run, with the shell command that can, if any. */
   readonly unavailableFork = shallowRef<{ readonly name: string; readonly command: string | undefined }>();
   /** Progress of the current simulation, from 0 to 1; 0 if none is running. */
   readonly progress = ref(0);
-  /** Can exceed 1, since a canceled run may settle after the next has started. */
-  #runsInProgress = 0;
+  /** Only the latest call of `#load` takes effect. */
+  #lastLoadId = 0;
   /** The time at which playback pauses automatically. */
   #stopTime = Number.POSITIVE_INFINITY;
 
@@ -67,13 +74,17 @@ export class Player {
     this.currentBranch.value?.timeline.stateAt(this.playedEventCount.value),
   );
   readonly outcome = computed(() => this.currentBranch.value?.playback.outcome);
-  /** The operations whose result differs between the compared and the current branch. */
-  readonly changedResults = computed(() => {
-    const [current, compared] = [this.currentBranch.value, this.comparedBranch.value];
-    return current && compared
-      ? findChangedResults(compared.playback.operations, current.playback.operations)
-      : [];
+  /** How the operations of the current fork differ from those of its parent. */
+  readonly comparison = computed(() => {
+    const branch = this.currentBranch.value;
+    return branch?.parent && compareOperations(branch.parent.playback, branch.playback);
   });
+  /** The nodes that the selected failure of membership is about. */
+  readonly markedNodes = computed(() => this.selectedFinding.value?.markedNodes ?? []);
+  /** A finding's `moment` is the number of events up to and including the failure. */
+  readonly findingsInOrder = computed(
+    () => this.currentBranch.value?.findings.toSorted((a, b) => a.moment - b.moment) ?? [],
+  );
 
   constructor(runSource: RunSource) {
     this.runSource = runSource;
@@ -122,61 +133,92 @@ export class Player {
   }
 
   /**
-   * Runs a testcase and displays it, closing all previous branches. If the request has changes, both the
-   * original run and the fork are opened.
-   * @param expectedDigest the digest in the link being opened, if any
-   * @returns false if the original run failed or was canceled
+   * Displays a testcase with the request's changes at its first failure. Afterwards only the original run, the
+   * `forks` and the requested run are open.
+   * @returns false if a run failed or was canceled
    */
-  async open(request: RunRequest, expectedDigest?: string): Promise<boolean> {
-    const hasChanges = request.changes.length > 0;
-    const opened = await this.#run({ ...request, changes: [] });
-    if (opened === undefined) return false;
-    const original = createBranch(opened, {
-      name: 'as written',
-      changes: [],
-      forkedAt: undefined,
-      expectedDigest: hasChanges ? undefined : expectedDigest,
+  open(request: RunRequest, forks: readonly Fork[] = []): Promise<boolean> {
+    return this.#load(request, forks, (branch) => {
+      this.history.value = undefined;
+      this.selectedNode.value = undefined;
+      this.selectedKey.value = branch.playback.keys[0];
+      this.visibleRange.value = this.fullRange;
+      const fault = listFaultIntervals(branch.playback).find(({ from }) => from >= branch.forkedAt);
+      // A fault has taken effect at the end of its tick.
+      this.pauseAt(fault === undefined ? branch.forkedAt : fault.from + 1);
+      this.selectFinding(this.selectedFinding.value);
     });
-    // Pin the seed that the original run used, so that forks differ from it only by their changes.
-    const originalRequest = { ...request, seed: original.playback.outcome.seed, changes: [] };
-    // Update the UI only after the fork is ready, or the user would mistake the original run for it.
-    const fork = await this.#runFork(originalRequest, original, request.changes, expectedDigest);
-    for (const { runId } of this.branches.value) this.runSource.close(runId);
-    this.request.value = originalRequest;
-    this.history.value = undefined;
-    this.branches.value = [original];
-    this.currentBranch.value = original;
-    this.comparedBranch.value = undefined;
-    this.selectedNode.value = undefined;
-    this.selectedKey.value = original.playback.keys[0];
-    this.isPlaying.value = false;
-    this.time.value = 0;
-    if (fork !== undefined) this.#showFork(fork, original);
-    this.visibleRange.value = this.fullRange;
-    return true;
   }
 
   /**
-   * Reruns the current branch with additional changes, then plays the part where clients first see a
-   * difference.
+   * Reruns a branch with additional changes, then plays the part where clients first see a difference.
    * @param label the text of the button that requested the fork
    */
-  async fork(addedChanges: readonly ScenarioChange[], label: string): Promise<void> {
+  async fork(parent: Branch, added: readonly ScenarioChange[], label: string): Promise<void> {
     if (!this.runSource.canFork) {
-      this.unavailableFork.value = { name: label, command: this.runSource.formatForkCommand?.(addedChanges) };
+      this.unavailableFork.value = { name: label, command: this.runSource.formatForkCommand?.(added) };
       return;
     }
-    const [request, parent] = [this.request.value, this.currentBranch.value];
-    if (request === undefined || parent === undefined) return;
-    const fork = await this.#runFork(request, parent, addedChanges);
-    if (fork === undefined) return;
-    this.#showFork(fork, parent);
-    this.#playFirstEffect(fork.forkedAt ?? 0);
+    const request = { ...must(this.request.value, 'a testcase'), changes: [...parent.changes, ...added] };
+    const branches = this.branches.value;
+    const forks = [...listForks(branches), { parent: branches.indexOf(parent), added }];
+    await this.#load(request, forks, ({ forkedAt }) => this.#playFirstEffect(forkedAt));
+  }
+
+  /** Makes these the open branches. It simulates those that are not open yet, and changes the page only then. */
+  async #load(request: RunRequest, forks: readonly Fork[], show: (branch: Branch) => void): Promise<boolean> {
+    this.#lastLoadId += 1;
+    const loadId = this.#lastLoadId;
+    const previous = this.branches.value;
+    const reusable = isSameTestcase(request, this.request.value) ? previous : [];
+    const branches: Branch[] = [];
+    const { file, text, protocol, seed } = request;
+    // Forks get the seed that the original run has used.
+    const toRequest = (changes: readonly ScenarioChange[]): RunRequest => ({
+      file,
+      text,
+      protocol,
+      seed: branches[0]?.playback.outcome.seed ?? seed,
+      changes,
+    });
+    this.isBusy.value = true;
+    this.error.value = undefined;
+    try {
+      if (forks.length > MAX_FORKS)
+        throw new Error(`a run can have ${MAX_FORKS} forks; go back, or open the testcase again`);
+      const [original, requested] = [
+        { parent: -1, added: [] },
+        { parent: 0, added: request.changes },
+      ];
+      for (const { parent: index, added } of [original, ...forks, requested]) {
+        const parent = branches[index];
+        const changes = [...(parent?.changes ?? []), ...added];
+        if (findBranch(branches, changes) !== undefined) continue;
+        branches.push(
+          findBranch(reusable, changes) ?? (await openBranch(this.runSource, toRequest(changes), parent)),
+        );
+        if (loadId !== this.#lastLoadId) return false;
+      }
+      const branch = must(findBranch(branches, request.changes), 'the requested branch');
+      this.request.value = toRequest([]);
+      this.branches.value = branches;
+      this.switchTo(branch);
+      show(branch);
+      return true;
+    } catch (error) {
+      if (loadId === this.#lastLoadId && !(error instanceof CancelledRun)) this.error.value = error as Error;
+      return false;
+    } finally {
+      for (const branch of [...previous, ...branches])
+        if (!this.branches.value.includes(branch)) this.runSource.close(branch.runId);
+      if (loadId === this.#lastLoadId) this.isBusy.value = false;
+      this.progress.value = 0;
+    }
   }
 
   /** Plays from where a fork departs from its parent until the first operation whose result has changed. */
   #playFirstEffect(forkedAt: number): void {
-    const operation = this.changedResults.value[0]?.after;
+    const operation = this.comparison.value?.changed[0]?.after;
     // The first effect on clients may come long after the change.
     const isLate = operation !== undefined && operation.from > forkedAt + FORK_TICKS.max;
     const from = isLate ? operation.from - FORK_TICKS.leadIn : forkedAt;
@@ -188,48 +230,49 @@ export class Player {
   async openHistory(name: string, text: string): Promise<void> {
     this.isPlaying.value = false;
     this.isBusy.value = true;
-    this.errorMessage.value = '';
+    this.error.value = undefined;
     try {
       this.history.value = await this.runSource.checkHistory(name, text);
     } catch (error) {
-      this.errorMessage.value = `${name}: ${error instanceof Error ? error.message : String(error)}`;
+      this.error.value = new Error(`${name}: ${(error as Error).message}`);
     } finally {
       this.isBusy.value = false;
     }
   }
 
-  /** Displays the original run, without a comparison. */
-  showOriginal(): void {
-    this.comparedBranch.value = undefined;
-    this.currentBranch.value = this.originalBranch;
-  }
-
-  /** Runs a fork of `parent`. Returns undefined if there are no changes, or if it failed or was canceled. */
-  async #runFork(
-    request: RunRequest,
-    parent: Branch,
-    addedChanges: readonly ScenarioChange[],
-    expectedDigest?: string,
-  ): Promise<Branch | undefined> {
-    if (addedChanges.length === 0) return undefined;
-    const changes = [...parent.changes, ...addedChanges];
-    const forkedAt = Math.min(...addedChanges.map(({ at }) => at));
-    const opened = await this.#run({ ...request, changes });
-    if (opened === undefined) return undefined;
-    const name = describeChanges(addedChanges, parent.playback, /* playback */ opened.film);
-    return createBranch(opened, { name, changes, forkedAt, expectedDigest });
-  }
-
-  #showFork(fork: Branch, parent: Branch): void {
-    this.branches.value = [...this.branches.value, fork];
-    this.comparedBranch.value = parent;
-    this.currentBranch.value = fork;
-  }
-
-  /** Switches to another branch, keeping the playback time. Switching to the compared one swaps the two. */
+  /** Switches to a branch, keeping the playback time. A failure that ended before a fork says nothing about it. */
   switchTo(branch: Branch): void {
-    if (this.comparedBranch.value === branch) this.comparedBranch.value = this.currentBranch.value;
     this.currentBranch.value = branch;
+    this.selectedFinding.value = branch.findings.find(
+      ({ to, isLostKey }) => isLostKey || to >= branch.forkedAt,
+    );
+    this.expectedDigest.value = undefined;
+    this.lesson.value = undefined;
+    this.setVisibleRange(this.visibleRange.value);
+    this.goTo(this.time.value);
+  }
+
+  /** Selects a finding and seeks to it. */
+  selectFinding(finding: ShownFinding | undefined): void {
+    if (finding === undefined) return;
+    this.selectedFinding.value = finding;
+    this.isPlaying.value = false;
+    if (finding.key !== undefined || finding.markedNodes) this.selectedKey.value = finding.key;
+    if (this.currentBranch.value?.playback.runsOwnNode)
+      this.setVisibleRange(viewAround(finding.from, finding.to + 1, this.fullRange));
+    this.goToEventCount(finding.moment);
+  }
+
+  /** Selects the next (1) or previous (-1) finding from the playback time, and wraps around at either end. */
+  stepFinding(direction: 1 | -1): void {
+    const findings = direction === 1 ? this.findingsInOrder.value : this.findingsInOrder.value.toReversed();
+    const [selected, playedCount] = [this.selectedFinding.value, this.playedEventCount.value];
+    // Several findings can share a moment, as the keys that one crash has lost do.
+    const next =
+      selected?.moment === playedCount
+        ? findings[findings.indexOf(selected) + 1]
+        : findings.find(({ moment }) => (moment - playedCount) * direction > 0);
+    this.selectFinding(next ?? findings[0]);
   }
 
   /** Seeks to a time, clamped to the length of the run. */
@@ -291,25 +334,10 @@ export class Player {
     if (!this.isPlaying.value && this.time.value >= endTime) this.time.value = 0;
     this.isPlaying.value = !this.isPlaying.value;
   }
+}
 
-  /** Opens a run while tracking the busy state. Returns undefined if it was canceled or failed. */
-  async #run(request: RunRequest): Promise<OpenedRun | undefined> {
-    this.#runsInProgress += 1;
-    this.isBusy.value = true;
-    this.errorMessage.value = '';
-    try {
-      return await this.runSource.open(request);
-    } catch (error) {
-      // Cancellation is not an error: the user asked for it or started another run.
-      if (!(error instanceof CancelledRun))
-        this.errorMessage.value = error instanceof Error ? error.message : String(error);
-      return undefined;
-    } finally {
-      this.#runsInProgress -= 1;
-      this.isBusy.value = this.#runsInProgress > 0;
-      if (this.#runsInProgress === 0) this.progress.value = 0;
-    }
-  }
+function isSameTestcase(a: RunRequest, b: RunRequest | undefined): boolean {
+  return a.file === b?.file && a.text === b.text && a.protocol === b.protocol && a.seed === b.seed;
 }
 
 export const PLAYER: InjectionKey<Player> = Symbol('player');

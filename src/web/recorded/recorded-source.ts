@@ -38,7 +38,6 @@ const METHODS: RecordedMethods = {
  */
 export class RecordedSource implements RunSource {
   onProgress: (fraction: number) => void = () => {};
-  readonly canRunTestcases = false;
   readonly canFork: boolean;
   readonly formatForkCommand: ForkSupport['formatForkCommand'];
   readonly #load: (request: RunRequest) => Promise<RecordedRun>;

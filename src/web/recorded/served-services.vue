@@ -6,7 +6,7 @@ import { computed, ref, shallowRef } from 'vue';
 import type { ScenarioChange } from '../../runner/report/recording/change.ts';
 import type { ServicesRun } from '../../runner/report/recording/services/services-run.ts';
 import { useWindowEvent } from '../controls/use-window-event.ts';
-import { formatFragment, parseChanges, parseFragment } from '../link/fragment.ts';
+import { formatFragment, parseFragment } from '../link/fragment.ts';
 import ServicesPage from '../services/services-page.vue';
 import { fetchRun } from './fetch-run.ts';
 import type { RunMetadata } from './run-metadata.ts';
@@ -35,7 +35,7 @@ async function load(): Promise<void> {
     const request = {
       file: link?.file ?? metadata.name,
       seed: link?.seed,
-      changes: link === undefined ? (metadata.changes ?? []) : parseChanges(link.changes),
+      changes: link?.changes ?? metadata.changes ?? [],
     };
     const loaded = await fetchRun(metadata, request, parse);
     if (ownLoad !== latestLoad) return;
@@ -48,7 +48,7 @@ async function load(): Promise<void> {
 
 async function rerun(newChanges: readonly ScenarioChange[]): Promise<void> {
   const link = { file: props.metadata.name, text: '', seed: run.value?.seed, digest: undefined };
-  location.hash = await formatFragment({ ...link, changes: JSON.stringify(newChanges) });
+  location.hash = await formatFragment({ ...link, changes: newChanges });
 }
 
 useWindowEvent('hashchange', load);

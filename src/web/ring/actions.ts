@@ -24,14 +24,15 @@ const SKEW_TICKS = 50;
  */
 export function listNodeActions(
   player: Player,
-  { playback }: Branch,
+  branch: Branch,
   nodeId: number,
   nodeState: NodeState,
 ): readonly MenuAction[] {
+  const { playback } = branch;
   const hostCount = playback.outcome.hosts;
   // Faults name hosts. A host's number differs from its node's ID after a disk loss.
   const host = hostNumber(nodeId, hostCount);
-  const tick = player.tick.value;
+  const tick = Math.min(player.tick.value, branch.times.lastTick);
   const isSelected = player.selectedNode.value === nodeId;
   const toggleViewpoint = {
     label: isSelected ? 'See the whole cluster' : `See the ring as ${getNodeName(playback, nodeId)} does`,
@@ -39,25 +40,26 @@ export function listNodeActions(
   };
   const buttons = HOST_BUTTONS.filter(({ kind }) => BUTTON_KINDS_BY_STATE[nodeState]?.includes(kind));
   const hostActions = buttons.map(({ kind, label, createChange }) => ({
-    ...createForkAction(player, label, [createChange(tick, `n${host}`)]),
+    ...createForkAction(player, branch, label, [createChange(tick, `n${host}`)]),
     isDestructive: !RECOVERY_KINDS.includes(kind),
   }));
   if (nodeState !== 'up') return [toggleViewpoint, ...hostActions];
   return [
     toggleViewpoint,
     ...hostActions,
-    createForkAction(player, 'Cut off from all others', [cutOff(tick, host, hostCount)]),
-    createForkAction(player, `Slow by ${DELAY_TICKS} ticks`, [slowDown(tick, host, DELAY_TICKS)]),
-    createForkAction(player, `Clock ${SKEW_TICKS} ticks ahead`, [skewClock(tick, host, SKEW_TICKS)]),
+    createForkAction(player, branch, 'Cut off from all others', [cutOff(tick, host, hostCount)]),
+    createForkAction(player, branch, `Slow by ${DELAY_TICKS} ticks`, [slowDown(tick, host, DELAY_TICKS)]),
+    createForkAction(player, branch, `Clock ${SKEW_TICKS} ticks ahead`, [skewClock(tick, host, SKEW_TICKS)]),
   ];
 }
 
 /** Returns the entries of a packet's context menu. Each entry forks the run. */
 export function listPacketActions(
   player: Player,
-  { playback }: Branch,
+  branch: Branch,
   sendEventIndex: number,
 ): readonly MenuAction[] {
+  const { playback } = branch;
   const { log } = playback;
   const hostCount = playback.outcome.hosts;
   const [senderId, receiverId] = [log.node[sendEventIndex] as number, log.peer[sendEventIndex] as number];
@@ -71,7 +73,7 @@ export function listPacketActions(
     [`Cut the link from ${getNodeName(playback, senderId)} to ${getNodeName(playback, receiverId)}`, [cut]],
   ];
   return forks.flatMap(([label, changes]) =>
-    changes.length === 0 ? [] : createForkAction(player, label, changes),
+    changes.length === 0 ? [] : createForkAction(player, branch, label, changes),
   );
 }
 
@@ -86,6 +88,11 @@ export async function createPacketMenu(player: Player, branch: Branch, sendEvent
   return { title, actions: listPacketActions(player, branch, sendEventIndex) };
 }
 
-function createForkAction(player: Player, label: string, changes: readonly ScenarioChange[]): MenuAction {
-  return { label, isDestructive: true, onSelect: () => void player.fork(changes, label) };
+function createForkAction(
+  player: Player,
+  parent: Branch,
+  label: string,
+  changes: readonly ScenarioChange[],
+): MenuAction {
+  return { label, isDestructive: true, onSelect: () => void player.fork(parent, changes, label) };
 }

@@ -5,9 +5,9 @@ import { computed } from 'vue';
 import { usePlayer } from '../player/player.ts';
 import { FAMILY_LABELS, listMessageGroups } from '../world/families.ts';
 
-const { currentBranch, comparedBranch } = usePlayer();
+const { currentBranch } = usePlayer();
 const entries = computed(() => {
-  const codes = [currentBranch, comparedBranch].flatMap(({ value }) => [
+  const codes = [currentBranch.value, currentBranch.value?.parent].flatMap((value) => [
     ...new Set(value?.playback.log.message),
   ]);
   const playback = currentBranch.value?.playback;

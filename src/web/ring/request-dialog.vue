@@ -2,10 +2,12 @@
 // A form that sends a client's request to a node at the current tick, which forks the run.
 
 import { nextTick, ref } from 'vue';
-import { createRequestChange, type NodeRequest, takesValue } from '../branches/request-change.ts';
+import { formatKey } from '../../sim/trace/format/name.ts';
+import type { Branch } from '../branches/branch.ts';
+import { createRequestChange, listVerbs, type NodeRequest, takesValue } from '../branches/request-change.ts';
 import { usePlayer } from '../player/player.ts';
 
-defineProps<{ verbs: readonly NodeRequest['verb'][] }>();
+const props = defineProps<{ branch: Branch }>();
 
 const player = usePlayer();
 const dialog = ref<HTMLDialogElement>();
@@ -20,11 +22,15 @@ async function open(nodeId: number): Promise<void> {
 }
 
 function send(sent: NodeRequest): void {
-  const playback = player.currentBranch.value?.playback;
+  const { branch } = props;
   dialog.value?.close();
-  if (playback === undefined) return;
   if (player.runSource.canFork) player.selectedKey.value = sent.key;
-  void player.fork([createRequestChange(playback, player.tick.value, sent)], `${sent.verb} ${sent.key}`);
+  const change = createRequestChange(
+    branch.playback,
+    Math.min(player.tick.value, branch.times.lastTick),
+    sent,
+  );
+  void player.fork(branch, [change], `${sent.verb} ${formatKey(sent.key)}`);
 }
 
 defineExpose({ open });
@@ -35,7 +41,7 @@ defineExpose({ open });
     <form @submit.prevent="send(request)">
       <h2 id="request-title">A request to {{ player.getNodeName(request.nodeId) }} at tick {{ player.tick.value }}</h2>
       <div role="radiogroup" aria-label="Operation">
-        <label v-for="verb in verbs" :key="verb">
+        <label v-for="verb in listVerbs(branch.playback)" :key="verb">
           <input v-model="request.verb" type="radio" name="verb" :value="verb" :autofocus="verb === 'read'" /> {{ verb }}
         </label>
       </div>

@@ -5,7 +5,6 @@
 
 import { computed, ref, watch } from 'vue';
 import type { Branch } from '../branches/branch.ts';
-import { listVerbs } from '../branches/request-change.ts';
 import ActionMenu from '../controls/action-menu.vue';
 import { usePlayer } from '../player/player.ts';
 import { Palette } from '../style/palette.ts';
@@ -140,7 +139,7 @@ async function openPacketMenu({ currentTarget, clientX, clientY }: MouseEvent) {
       </div>
     </div>
     <ActionMenu ref="menu" />
-    <RequestDialog ref="requestDialog" :verbs="listVerbs(branch.playback)" />
+    <RequestDialog ref="requestDialog" :branch="branch" />
   </div>
 </template>
 

@@ -4,6 +4,7 @@
 
 import { computed, ref } from 'vue';
 import BrandMark from '../controls/brand-mark.vue';
+import { isTyping } from '../controls/is-typing.ts';
 import ThemeButton from '../controls/theme-button.vue';
 import { useWindowEvent } from '../controls/use-window-event.ts';
 import { usePlayer } from '../player/player.ts';
@@ -11,7 +12,7 @@ import LegibleText from '../style/legible-text.vue';
 import RunVerdict from './run-verdict.vue';
 import SearchBox from './search-box.vue';
 
-const emit = defineEmits<{ run: [file: string, seed: number | undefined]; lessons: [] }>();
+const emit = defineEmits<{ run: [file: string]; lessons: [] }>();
 
 const player = usePlayer();
 const searchBox = ref<InstanceType<typeof SearchBox>>();
@@ -30,14 +31,18 @@ const testcaseName = computed(() =>
 /** Reruns the testcase with the entered seed, unless the browser finds it invalid and says so. */
 function changeSeed(event: Event) {
   const field = event.target as HTMLInputElement;
-  if (field.reportValidity()) emit('run', file.value, field.valueAsNumber);
+  if (field.reportValidity()) runSeed(field.valueAsNumber);
+}
+
+function runSeed(seed: number) {
+  const request = player.request.value;
+  if (seed > MAX_SEED) player.error.value = new Error(`${MAX_SEED} is the largest seed; enter a smaller one`);
+  else if (request !== undefined) void player.open({ ...request, seed });
 }
 
 /** Opens the search on `/`, unless the user is typing in a field or a dialog is open. */
 function handleSearchShortcut(event: KeyboardEvent) {
-  const { target, key } = event;
-  if (key !== '/' || event.ctrlKey || event.metaKey || event.altKey) return;
-  if (target instanceof Element && target.closest('input, textarea, select, dialog')) return;
+  if (event.key !== '/' || event.ctrlKey || event.metaKey || event.altKey || isTyping(event)) return;
   event.preventDefault();
   void searchBox.value?.open();
 }
@@ -65,14 +70,14 @@ useWindowEvent('keydown', handleSearchShortcut);
     </label>
     <button
       type="button" class="quiet next" aria-label="+1: another seed" title="Run under the next seed"
-      @click="emit('run', file, (outcome?.seed ?? 0) + 1)"
+      @click="runSeed((outcome?.seed ?? 0) + 1)"
     >+1</button>
     <RunVerdict v-if="!player.history.value" />
     <div class="tools">
       <button type="button" class="quiet" @click="emit('lessons')">Lessons</button>
       <ThemeButton />
     </div>
-    <SearchBox ref="searchBox" @run="emit('run', $event, undefined)" />
+    <SearchBox ref="searchBox" @run="emit('run', $event)" />
   </header>
 </template>
 

@@ -3,7 +3,7 @@
 // also shows whether the digest matches the link's. The `data-` attributes serve tests and benchmarks.
 
 import { computed } from 'vue';
-import { createBadge } from '../findings/damage.ts';
+import { createBadge } from '../../runner/report/terminal/damage.ts';
 import { usePlayer } from '../player/player.ts';
 
 const CROSS_ICON = 'M4 4l8 8M12 4l-8 8';
@@ -23,7 +23,7 @@ const label = computed(
 );
 /** Whether the run's digest matches that of the link that opened it; undefined if there is none. */
 const matchesLink = computed(() => {
-  const expectedDigest = player.currentBranch.value?.expectedDigest;
+  const expectedDigest = player.expectedDigest.value;
   return expectedDigest === undefined ? undefined : expectedDigest === outcome.value?.digest;
 });
 </script>

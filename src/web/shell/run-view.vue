@@ -1,16 +1,12 @@
 <script setup lang="ts">
-// The main layout for a run: the headline, the timeline, the ring (two rings when comparing runs), the detail
+// The main layout for a run: the headline, the timeline, the ring (for a fork also that of its parent), the detail
 // tabs, and the list of branches (the original run and its reruns with changes).
 
 import { type Component, nextTick, watch } from 'vue';
-import type { OperationBar } from '../../runner/report/recording/playback.ts';
 import TimeSection from '../band/time-section.vue';
 import type { Branch } from '../branches/branch.ts';
 import { filter } from '../diagram/filter.ts';
-import { isAboutOperation } from '../findings/finding-events.ts';
 import RunHeadline from '../findings/run-headline.vue';
-import type { Findings } from '../findings/use-findings.ts';
-import type { UrlSync } from '../link/use-url-sync.ts';
 import DetailTabs from '../panels/detail-tabs.vue';
 import { usePlayer } from '../player/player.ts';
 import type { Tab } from '../player/tabs.ts';
@@ -19,15 +15,14 @@ import RingView from '../ring/ring-view.vue';
 import BranchBar from './branch-bar.vue';
 import '../style/page.css';
 
-const tab = defineModel<Tab>({ required: true });
-const props = defineProps<{
-  findings: Findings;
+defineProps<{
   /** Components for the optional tabs. A tab without a component is hidden. */
   panels: Readonly<Partial<Record<Tab, Component>>>;
-  urlSync: UrlSync;
+  writeLink: () => Promise<void>;
 }>();
 
 const player = usePlayer();
+const { currentBranch: branch, tab } = player;
 watch(
   player.markedNodes,
   (nodes) => {
@@ -36,19 +31,8 @@ watch(
   { immediate: true },
 );
 
-/** Selects the failure that belongs to the operation, if there is one. Otherwise seeks to the operation. */
-function selectOperation(operation: OperationBar) {
-  const finding = props.findings.summary.value?.findings.find((candidate) =>
-    isAboutOperation(candidate, operation),
-  );
-  if (finding !== undefined) return props.findings.select(finding);
-  player.isPlaying.value = false;
-  if (operation.key !== undefined) player.selectedKey.value = operation.key;
-  player.goPastEvent(operation.requestEvent);
-}
-
-async function showMembers(nodeId: number, branch: Branch): Promise<void> {
-  player.switchTo(branch);
+async function showMembers(nodeId: number, shown: Branch): Promise<void> {
+  if (shown !== branch.value) player.switchTo(shown);
   player.selectedNode.value = nodeId;
   tab.value = 'nodes';
   await nextTick();
@@ -58,32 +42,24 @@ async function showMembers(nodeId: number, branch: Branch): Promise<void> {
 </script>
 
 <template>
-  <template v-if="player.currentBranch.value">
-    <RunHeadline :findings="findings" :url-sync="urlSync" />
-    <TimeSection @select-operation="selectOperation" />
-    <div class="columns" :class="[tab, { comparing: player.comparedBranch.value }]">
+  <template v-if="branch">
+    <RunHeadline :branch="branch" :write-link="writeLink" />
+    <TimeSection :branch="branch" />
+    <div class="columns" :class="[tab, { comparing: branch.parent }]">
       <div class="stage">
-        <div class="rings" :class="{ comparing: player.comparedBranch.value }">
+        <div class="rings" :class="{ comparing: branch.parent }">
           <figure>
-            <figcaption v-if="player.comparedBranch.value" class="small">
-              {{ player.currentBranch.value.name }}
-            </figcaption>
-            <RingView
-              :branch="player.currentBranch.value" :compared-branch="player.comparedBranch.value"
-              @show-members="showMembers"
-            />
+            <figcaption v-if="branch.parent" class="small">{{ branch.name }}</figcaption>
+            <RingView :branch="branch" :compared-branch="branch.parent" @show-members="showMembers" />
           </figure>
-          <figure v-if="player.comparedBranch.value">
-            <figcaption class="small muted">{{ player.comparedBranch.value.name }}</figcaption>
-            <RingView
-              :branch="player.comparedBranch.value" :compared-branch="player.currentBranch.value"
-              @show-members="showMembers"
-            />
+          <figure v-if="branch.parent">
+            <figcaption class="small muted">{{ branch.parent.name }}</figcaption>
+            <RingView :branch="branch.parent" :compared-branch="branch" @show-members="showMembers" />
           </figure>
         </div>
         <PacketLegend />
       </div>
-      <DetailTabs v-model="tab" :findings="findings" :panels="panels" />
+      <DetailTabs :panels="panels" />
     </div>
     <BranchBar v-if="player.branches.value.length > 1" />
   </template>

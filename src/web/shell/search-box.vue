@@ -18,7 +18,7 @@ const query = ref('');
 const testcaseEntries = shallowRef<readonly TestcaseEntry[]>([]);
 const activeIndex = ref(0);
 
-const MAX_RESULTS = { testcases: 60, keys: 8, events: 12 };
+const MAX_RESULTS = { keys: 8, events: 12 };
 /** Shorter queries would match too many events. */
 const MIN_EVENT_QUERY_LENGTH = 2;
 
@@ -47,16 +47,14 @@ const results = computed<readonly SearchResult[]>(() => {
   const matchingKeys =
     query.value === '' ? [] : keys.filter((key) => key.includes(query.value)).slice(0, MAX_RESULTS.keys);
   return [
-    ...searchTestcases(testcaseEntries.value, query.value)
-      .slice(0, MAX_RESULTS.testcases)
-      .map(({ file, title, isMeantToFail }) => ({
-        id: file,
-        group: 'Testcases',
-        text: title,
-        folder: file.split('/').slice(0, -1).join('/'),
-        isMeantToFail,
-        onSelect: () => emit('run', file),
-      })),
+    ...searchTestcases(testcaseEntries.value, query.value).map(({ file, title, isMeantToFail }) => ({
+      id: file,
+      group: 'Testcases',
+      text: title,
+      folder: file.split('/').slice(0, -1).join('/'),
+      isMeantToFail,
+      onSelect: () => emit('run', file),
+    })),
     ...matchingKeys.map((key) => ({
       id: `key ${key}`,
       group: 'Keys of this run',
@@ -104,7 +102,9 @@ async function handleKey(event: KeyboardEvent) {
   // Suppress the page's shortcuts while the dialog is open.
   event.stopPropagation();
   const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-  if (event.key === 'Enter') {
+  if (event.key === 'Enter' && !event.isComposing) {
+    // Otherwise the key would also press the button that gets the focus back, and so reopen the dialog.
+    event.preventDefault();
     // The testcases may still be loading if the user types quickly.
     await Promise.allSettled([testcasesLoaded]);
     if (dialog.value?.open === true) choose(results.value[activeIndex.value]);

@@ -1,4 +1,5 @@
 import { type Ref, ref } from 'vue';
+import { isTyping } from '../controls/is-typing.ts';
 import { useWindowEvent } from '../controls/use-window-event.ts';
 import type { Player } from '../player/player.ts';
 import { readDroppedFile } from './read-dropped-file.ts';
@@ -14,7 +15,9 @@ export function useDroppedFiles(player: Player): Ref<boolean> {
   async function openText(name: string, text: string): Promise<void> {
     // The Content Security Policy allows only the page's own scripts.
     if (/\.[cm]?[jt]s$/.test(name))
-      player.errorMessage.value = `${name} is a program, and the page runs no code that is dropped in; name it as protocol in a scenario, and start: npx orrery play SCENARIO`;
+      player.error.value = new Error(
+        `${name} is a program, and the page runs no code that is dropped in; name it as protocol in a scenario, and start: npx orrery play SCENARIO`,
+      );
     else if (isHistory(name, text)) await player.openHistory(name, text);
     else await player.open({ file: addExtension(name, text), text, seed: undefined, changes: [] });
   }
@@ -38,14 +41,13 @@ export function useDroppedFiles(player: Player): Ref<boolean> {
     event.preventDefault();
     const content = await readDroppedFile(file);
     if ('text' in content) await openText(file.name.replace(/\.gz$/, ''), content.text);
-    else player.errorMessage.value = `${file.name} is ${content.problem}`;
+    else player.error.value = new Error(`${file.name} is ${content.problem}`);
   }
 
   function handlePaste(event: ClipboardEvent): void {
     const text = event.clipboardData?.getData('text/plain') ?? '';
-    const isTyping = event.target instanceof Element && event.target.closest('input, textarea') !== null;
     // A single line cannot be a testcase or a history.
-    if (isTyping || !text.trim().includes('\n')) return;
+    if (isTyping(event) || !text.trim().includes('\n')) return;
     event.preventDefault();
     void openText('pasted', text);
   }
@@ -66,7 +68,7 @@ function isHistory(name: string, text: string): boolean {
 }
 
 /** Adds the extension that selects the parser, if `name` lacks one. Only `.conf` testcases have `MAX_NNB`. */
-function addExtension(name: string, text: string): string {
+export function addExtension(name: string, text: string): string {
   if (/\.(ya?ml|conf)$/.test(name)) return name;
   return /^MAX_NNB *:/m.test(text) ? `${name}.conf` : `${name}.yaml`;
 }

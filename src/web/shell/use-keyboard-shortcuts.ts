@@ -1,20 +1,14 @@
+import { isTyping } from '../controls/is-typing.ts';
 import { useWindowEvent } from '../controls/use-window-event.ts';
-import type { Findings } from '../findings/use-findings.ts';
 import type { Player } from '../player/player.ts';
 
 const ZOOM_FACTOR = 0.6;
 
 /** Registers the player's global keyboard shortcuts for playback, zoom and stepping through failures. */
-export function useKeyboardShortcuts(player: Player, findings: Findings): void {
+export function useKeyboardShortcuts(player: Player): void {
   useWindowEvent('keydown', (event) => {
     const { target, key, shiftKey } = event;
-    if (event.altKey || event.ctrlKey || event.metaKey || event.defaultPrevented) return;
-    // Leave keys alone when the focused element uses them itself.
-    if (
-      target instanceof Element &&
-      target.closest('input:not([type="range"]), select, textarea, dialog, [contenteditable]')
-    )
-      return;
+    if (event.altKey || event.ctrlKey || event.metaKey || event.defaultPrevented || isTyping(event)) return;
     // Space activates a focused button or link.
     if (key === ' ' && target instanceof Element && target.closest('button, [role="button"], a, summary'))
       return;
@@ -24,8 +18,8 @@ export function useKeyboardShortcuts(player: Player, findings: Findings): void {
       ArrowLeft: () => (shiftKey ? player.stepTick(-1) : player.stepEvent(-1)),
       Home: () => player.goTo(0),
       End: () => player.goTo(Number.MAX_SAFE_INTEGER),
-      n: () => findings.step(1),
-      p: () => findings.step(-1),
+      n: () => player.stepFinding(1),
+      p: () => player.stepFinding(-1),
       '+': () => player.zoom(ZOOM_FACTOR),
       '-': () => player.zoom(1 / ZOOM_FACTOR),
       0: () => player.setVisibleRange(player.fullRange),

@@ -8,6 +8,23 @@ export type RunMethod = Exclude<keyof Simulator, 'open' | 'close' | 'checkHistor
 export type ArgsOf<M extends RunMethod> =
   Parameters<Simulator[M]> extends readonly [number, ...infer Args] ? Args : never;
 
+/** Thrown when a run is canceled, by the user or by a request for another run. */
+export class CancelledRun extends Error {
+  override readonly name = 'CancelledRun';
+}
+
+/** Thrown for a mistake in the user's input. */
+export class InvalidInput extends Error {
+  override readonly name = 'InvalidInput';
+  /** The lines of the testcase that have a mistake, counted from 1. */
+  readonly lines: readonly number[];
+
+  constructor(message: string, lines: readonly number[] = []) {
+    super(message);
+    this.lines = lines;
+  }
+}
+
 /** Whether a source can run forks, which are reruns with changes. */
 export interface ForkSupport {
   readonly canFork: boolean;
@@ -27,7 +44,5 @@ export interface RunSource extends ForkSupport {
   close(runId: number): void;
   /** Calls a `Simulator` method for an open run. */
   call<M extends RunMethod>(method: M, runId: number, ...args: ArgsOf<M>): Promise<ReturnType<Simulator[M]>>;
-  /** Whether arbitrary testcases can be run. False for sources tied to one testcase. */
-  readonly canRunTestcases: boolean;
   checkHistory(name: string, text: string): Promise<HistoryReport>;
 }

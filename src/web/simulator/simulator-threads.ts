@@ -1,13 +1,8 @@
 import { must } from '../../base/lib/assert.ts';
 import type { OpenedRun, RunRequest, Simulator } from '../../runner/report/session/simulator.ts';
 import type { HistoryReport } from '../../runner/report/terminal/history-report.ts';
-import type { ArgsOf, RunMethod, RunSource } from './run-source.ts';
+import { type ArgsOf, CancelledRun, type RunMethod, type RunSource } from './run-source.ts';
 import { SimulatorThread } from './simulator-thread.ts';
-
-/** Thrown when a run is canceled, by the user or by a request for another run. */
-export class CancelledRun extends Error {
-  override readonly name = 'CancelledRun';
-}
 
 /** A finished run: the thread that holds its data, and its ID within that thread. */
 interface FinishedRun {
@@ -21,7 +16,6 @@ interface FinishedRun {
  * worker that simulated it.
  */
 export class SimulatorThreads implements RunSource {
-  readonly canRunTestcases = true;
   readonly canFork = true;
   readonly #startWorker: () => Worker;
   readonly #runs = new Map<number, FinishedRun>();

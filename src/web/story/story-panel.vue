@@ -1,10 +1,11 @@
 <script setup lang="ts">
 // The "story" tab: the step-by-step explanation of the selected failure, followed by the testcase's
-// description and verdicts. For a fork, it first lists the operations whose result changed. Clicking a line
-// seeks to its event.
+// description and verdicts. It first lists the lost keys, and for a fork the operations whose result changed.
+// Clicking a line seeks to its event.
 
 import { computed, ref, watch } from 'vue';
-import type { Findings } from '../findings/use-findings.ts';
+import type { Story } from '../../runner/explain/story.ts';
+import { formatKey } from '../../sim/trace/format/name.ts';
 import { usePlayer } from '../player/player.ts';
 import LegibleText from '../style/legible-text.vue';
 import { listSteps } from './steps.ts';
@@ -12,19 +13,17 @@ import TestcaseResults from './testcase-results.vue';
 
 const MAX_CHANGED_RESULTS = 30;
 
-const props = defineProps<{ findings: Findings }>();
+/** `story` is undefined while it loads. */
+const props = defineProps<{ story: Story | null | undefined }>();
 
 const player = usePlayer();
-const story = computed(() => props.findings.story.value);
 const steps = computed(() => {
   const playback = player.currentBranch.value?.playback;
-  return playback === undefined ? [] : listSteps(story.value?.lines ?? [], playback);
+  return playback === undefined ? [] : listSteps(props.story?.lines ?? [], playback);
 });
-/** The operations whose result differs between the fork and the compared run. */
-const changedResults = computed(() =>
-  player.currentBranch.value?.forkedAt === undefined
-    ? []
-    : player.changedResults.value.slice(0, MAX_CHANGED_RESULTS),
+const changedResults = computed(() => player.comparison.value?.changed.slice(0, MAX_CHANGED_RESULTS) ?? []);
+const losses = computed(
+  () => player.currentBranch.value?.findings.filter(({ isLostKey }) => isLostKey) ?? [],
 );
 
 /** The event index of the last story line before the playback time. */
@@ -39,7 +38,8 @@ function scrollToCurrentLine() {
   const panel = container.value?.parentElement;
   const line = container.value?.querySelector('[aria-current]')?.getBoundingClientRect();
   if (!panel || line === undefined) return;
-  const { top, bottom } = panel.getBoundingClientRect();
+  const { top: panelTop, bottom } = panel.getBoundingClientRect();
+  const top = panel.querySelector('.losses')?.getBoundingClientRect().bottom ?? panelTop;
   if (line.top < top || line.bottom > bottom) panel.scrollTop += (line.top + line.bottom - top - bottom) / 2;
 }
 // `post` waits until the current line has been rendered.
@@ -53,9 +53,17 @@ function seekToEvent(eventIndex: number) {
 
 <template>
   <div v-if="player.outcome.value" ref="container" class="panel-body">
+    <section v-if="losses.length > 0" class="losses small" aria-label="Lost keys" data-lost-keys>
+      <span class="muted">lost keys</span>
+      <button
+        v-for="loss in losses" :key="loss.key ?? ''"
+        type="button" class="small mono" :aria-pressed="loss === player.selectedFinding.value"
+        @click="player.selectFinding(loss)"
+      ><LegibleText :text="formatKey(loss.key ?? '')" /></button>
+    </section>
     <section v-if="changedResults.length > 0" aria-label="What the change does" data-changed>
       <ol class="steps">
-        <li v-for="{ request, before, after } in changedResults" :key="request" class="past">
+        <li v-for="{ before, after } in changedResults" :key="after.requestEvent" class="past">
           <button type="button" class="quiet" @click="seekToEvent(after.requestEvent)">
             <span class="numbers tick">{{ after.from }}</span>
             <span>
@@ -67,11 +75,11 @@ function seekToEvent(eventIndex: number) {
         </li>
       </ol>
     </section>
-    <p v-if="!story && findings.selected.value" class="muted small" role="status">…</p>
-    <section
-      v-else-if="story || (findings.summary.value && steps.length > 0)"
-      aria-label="Step by step" :data-story="story && ''"
-    >
+    <p v-if="story === undefined" class="muted small" role="status">…</p>
+    <section v-else-if="story || steps.length > 0" aria-label="Step by step" :data-story="story && ''">
+      <p v-if="!story && player.selectedFinding.value" class="muted small">
+        This page holds the steps of the first failures only. <code>orrery play</code> has those of all.
+      </p>
       <ol class="steps">
         <li
           v-for="(line, index) in steps" :key="index"
@@ -98,6 +106,20 @@ function seekToEvent(eventIndex: number) {
 
 <style scoped>
 .panel-body { display: grid; gap: 1.1rem; }
+.losses {
+  position: sticky;
+  top: -0.8rem;
+  margin: -0.8rem 0;
+  padding: 0.6rem 0;
+  max-height: 6.4rem;
+  overflow: auto;
+  display: flex;
+  flex-wrap: wrap;
+  align-items: center;
+  gap: 0.3rem;
+  background: var(--surface);
+}
+.losses button { min-height: 28px; padding: 0 0.5rem; }
 ul, ol { list-style: none; margin: 0; padding: 0; }
 .steps button {
   width: 100%;

@@ -1,8 +1,8 @@
 const FOLDER = '../../../testcases/';
 
 /**
- * The testcases bundled into the site, as a map from the path below `testcases/` to the file's text, sorted
- * by path. Those that need `orrery play` are excluded: custom protocols, services and programs.
+ * The testcases bundled into the site, as a map from the path below `testcases/` to the file's text. Those that a
+ * browser cannot run are left out: custom protocols, services and programs.
  */
 export const testcases: ReadonlyMap<string, string> = new Map(
   Object.entries(
@@ -10,14 +10,12 @@ export const testcases: ReadonlyMap<string, string> = new Map(
     import.meta.glob<string>(
       [
         '../../../testcases/**/*.{conf,yaml}',
-        '!../../../testcases/protocols/**',
-        '!../../../testcases/programs/**',
-        '!../../../testcases/services/**',
-        '!../../../testcases/embedded/**',
+        '!../../../testcases/{databases,embedded,programs,protocols,services}/**',
       ],
       { query: '?raw', import: 'default', eager: true },
     ),
   )
     .map(([path, text]) => [path.slice(FOLDER.length), text] as const)
-    .sort(([a], [b]) => (a < b ? -1 : 1)),
+    // The classic testcases come first.
+    .sort(([a], [b]) => Number(a.includes('/')) - Number(b.includes('/')) || (a < b ? -1 : 1)),
 );

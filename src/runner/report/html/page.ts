@@ -1,9 +1,11 @@
+import { formatKey } from '../../../sim/trace/format/name.ts';
 import type { FailureOdds, Rise } from '../../explain/futures.ts';
 import type { Story } from '../../explain/story.ts';
 import type { SavedRun } from '../../open/saved-run.ts';
 import type { JudgedRow } from '../../run/judge.ts';
+import type { RunFacts } from '../../run/simulate.ts';
+import { createBadge, formatDamage } from '../terminal/damage.ts';
 import { formatRise } from '../terminal/odds.ts';
-import { labelVerdict } from '../terminal/verdict-label.ts';
 import { formatDocument, type PageParts } from './document.ts';
 import { escapeJson, escapeText } from './escape.ts';
 import { drawOddsChart } from './odds-chart.ts';
@@ -30,6 +32,7 @@ export interface ReportContent extends ReportFrame {
   /** The formatted score; '' if the run is not graded. */
   readonly points: string;
   readonly rows: readonly ReportRow[];
+  readonly facts: RunFacts | undefined;
   readonly remarks: readonly string[];
   /** One sentence on the first failure, or on the faults that the run survived. */
   readonly headline: string;
@@ -69,7 +72,7 @@ export function formatPage(content: ReportContent, parts: PageParts): string {
   ];
   return formatDocument(
     {
-      title: `${testcase}, seed ${seed}: ${labelVerdict(content).text}`,
+      title: `${testcase}, seed ${seed}: ${createBadge(content).text}`,
       head: [formatIdentity(content)],
       summary: [
         ...formatHeader(content),
@@ -102,13 +105,15 @@ export function formatIdentity({
 }
 
 function formatHeader(content: ReportContent): readonly string[] {
-  const { testcase, title, headline, purpose, source, seed, points, remarks } = content;
-  const { style, text } = labelVerdict(content);
+  const { testcase, title, headline, purpose, source, seed, points, remarks, facts } = content;
+  const lostKeys = facts?.lostKeys.map(({ key }) => formatKey(key)).join(', ');
+  const { style, text } = createBadge(content);
   return [
     '<header>',
     `<p class="badge ${style}">${text}${points === '' ? '' : `: ${points}`}</p>`,
     `<h1>${escapeText(title)}</h1>`,
-    `<p><strong>${escapeText(headline)}</strong></p>`,
+    `<p><strong>${escapeText(formatDamage(facts) + headline)}</strong></p>`,
+    ...(lostKeys ? [`<p>Lost keys: ${escapeText(lostKeys)}</p>`] : []),
     `<p><code>${escapeText(testcase)}</code>, seed <code>${seed}</code></p>`,
     ...(purpose === '' ? [] : [`<p>${escapeText(purpose)}</p>`]),
     ...(source === '' ? [] : [`<p class="faint">${escapeText(source)}</p>`]),

@@ -66,7 +66,7 @@ export const SUMMARY_CSS = `
 }
 .summary .badge.holds { color: var(--green); }
 .summary .badge.broken { color: var(--red); }
-.summary .badge.undecided, .summary .badge.intended { color: var(--gold); }
+.summary .badge:is(.undecided, .intended, .damaged) { color: var(--gold); }
 .summary .table-scroller { overflow-x: auto; }
 .summary table { border-collapse: collapse; width: 100%; }
 .summary th, .summary td {

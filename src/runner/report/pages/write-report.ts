@@ -125,6 +125,7 @@ function createContent(report: RunReport, folder: string): ReportContent {
       ...withoutIdleRows(judged.rows).map(createClaimRow),
       ...(judged.facts?.violations ?? []).map(createStateRow),
     ],
+    facts: judged.facts,
     remarks: scenario.remarks,
     headline,
     story: story ?? stories[0],

@@ -17,6 +17,7 @@ import { formatFault } from '../../explain/steps/format-faults.ts';
 import type { StoryLine } from '../../explain/steps/line.ts';
 import { explainFailure, type Story } from '../../explain/story.ts';
 import { createWording } from '../../run/create-wording.ts';
+import { formatLossCause } from '../../run/format-facts.ts';
 import type { JudgedRow } from '../../run/judge.ts';
 import { describeEvent } from '../../run/trace.ts';
 import { listFaultActs } from './change-scenario.ts';
@@ -26,7 +27,7 @@ import { findClue, type StateStory, tellState } from './state-story.ts';
 
 /**
  * Lists the failures of a run for the player, each as a `Finding` with a one-sentence headline. Unexpected
- * checker violations come first, then expected ones, then failed operations.
+ * checker violations come first, then expected ones, lost keys, and failed operations.
  */
 export function findFailures(run: PlayedRun): readonly Finding[] {
   if (run.error) return [toErrorFinding(run, run.error.message)];
@@ -39,12 +40,41 @@ export function findFailures(run: PlayedRun): readonly Finding[] {
     rowIndex !== undefined && run.judged.rows[rowIndex]?.met === true;
   const unexpected = [...violations.filter((violation) => !isExpected(violation)), ...findStateFailures(run)];
   // An operation may fail rightly, and a student would take it for another bug.
-  if (run.scenario.protocol?.ownNode && unexpected.length > 0) return unexpected;
+  if (run.scenario.protocol?.ownNode && unexpected.length > 0) return [...unexpected, ...findLostKeys(run)];
   return [
     ...unexpected,
     ...violations.filter(isExpected),
+    ...findLostKeys(run),
     ...operationFailures.map((failure) => toOperationFinding(run, failure)),
   ];
+}
+
+/** A loss is placed at the last crash that took a copy, or else at the end of the run. */
+function findLostKeys(run: PlayedRun): readonly Finding[] {
+  const { outcome, worldEvents } = run.playback;
+  return (outcome.facts?.lostKeys ?? []).map(({ key, crashes }): Finding => {
+    const faults = worldEvents.filter(
+      ({ event }) =>
+        event.kind === 'host-crashed' &&
+        crashes.some(({ node, tick }) => node === event.node && tick === event.tick),
+    );
+    const last = faults.at(-1);
+    const hostFaults = faults.map(({ event }) => event);
+    return {
+      what: `The key ${formatKey(key)} is lost${formatLossCause(crashes)}`,
+      why: '',
+      key,
+      isLostKey: true,
+      nodes: crashes.map(({ node }) => node),
+      moment: last === undefined ? outcome.events : last.at + 1,
+      from: hostFaults[0]?.tick ?? 0,
+      to: last?.event.tick ?? outcome.endTick,
+      blame: 'nodes',
+      acts: findResponsibleActs(run, { hostFaults, linkFaultIds: [] }),
+      row: undefined,
+      events: [],
+    };
+  });
 }
 
 const MAX_EVENTS_BEFORE_ERROR = 20;
@@ -278,7 +308,7 @@ const ACT_KIND_BY_EVENT_KIND: Readonly<Partial<Record<RareEvent['kind'], Act['ki
  */
 function findResponsibleActs(
   { scenario }: PlayedRun,
-  { hostFaults, linkFaultIds }: OperationFailure,
+  { hostFaults, linkFaultIds }: { hostFaults: readonly RareEvent[]; linkFaultIds: readonly number[] },
 ): readonly number[] {
   const responsibleActs = scenario.acts.filter((act) => {
     if (act.kind === 'install-fault' || act.kind === 'isolate') return linkFaultIds.includes(act.fault);

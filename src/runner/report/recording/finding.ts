@@ -17,6 +17,8 @@ export interface Finding {
   readonly to: number;
   /** The key of the operation that failed, if the failure is about one. */
   readonly key: string | undefined;
+  /** Set if the failure is the loss of `key`. */
+  readonly isLostKey?: true;
   /** The nodes that caused the failure. */
   readonly nodes: readonly number[];
   /** For an own node's wrong list of members: the member, and the node with that list if it is known. */
@@ -25,7 +27,7 @@ export interface Finding {
   readonly blame: 'nodes' | 'links' | 'all';
   /** The numbers of the acts (scheduled scenario steps) that may have caused the failure. */
   readonly acts: readonly number[];
-  /** The index of the violated checker in `JudgedRun.rows`. Undefined for a failed operation. */
+  /** The index of the violated checker in `JudgedRun.rows`. Undefined for any other failure. */
   readonly row: number | undefined;
   /** The explanation of a failure that is neither a checker's nor an operation's. */
   readonly steps?: readonly StoryLine[];
@@ -35,7 +37,7 @@ export interface Finding {
 
 /** The plain-language summary of a run. */
 export interface RunFindings {
-  /** Unexpected violations, expected ones, then failed operations. Only explaining needs their events. */
+  /** Unexpected violations, expected ones, lost keys, then failed operations. Only explaining needs their events. */
   readonly findings: readonly Omit<Finding, 'events'>[];
   /** A sentence about the faults that the run survived, shown if there are no findings. */
   readonly survival: string;

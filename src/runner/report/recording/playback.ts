@@ -64,8 +64,10 @@ export interface OperationBar {
   readonly from: number;
   /** The tick of the reply or timeout, or `Infinity` if the operation never ended. */
   readonly to: number;
-  /** The request ID, which stays the same when the user changes the scenario and reruns it. */
+  /** The request ID. In a fork, the same operation may have another one. */
   readonly request: number;
+  /** Undefined for a request that the scenario scripts. */
+  readonly client?: number | undefined;
   readonly key: string | undefined;
   /** The operation, such as `read k`. */
   readonly text: string;

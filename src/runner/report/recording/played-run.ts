@@ -20,6 +20,7 @@ import { Judge, type JudgedRun } from '../../run/judge.ts';
 import { judgeClassic } from '../../run/judge-facts.ts';
 import { simulate } from '../../run/simulate.ts';
 import { getScenarioVerdict } from '../../run/verdict.ts';
+import { FIRST_ADDED_ACT_NUMBER } from './change-scenario.ts';
 import { EventLogWriter, recodeMessages } from './event-log-writer.ts';
 import { listOperations } from './list-operations.ts';
 import type { Playback, RingPlan, RunOutcome, WorldEvent } from './playback.ts';
@@ -55,10 +56,11 @@ export interface PlayedRun {
  * @param onProgress called periodically with the completed fraction, from 0 to 1
  */
 export function playScenario(
-  scenario: Scenario,
+  written: Scenario,
   wasEdited = false,
   onProgress: (share: number) => void = () => {},
 ): PlayedRun {
+  const scenario = wasEdited ? withTimeForReplies(written) : written;
   const judge = new Judge(wasEdited ? withoutExpectedViolations(scenario) : scenario);
   const isGraded = scenario.grading !== undefined && !wasEdited;
   const grader = isGraded ? new RunGrader(scenario.grading, scenario) : undefined;
@@ -83,6 +85,15 @@ export function playScenario(
   const { digest, facts } = run;
   const result = { scenario, judged: judge.end(facts), points: grader?.end(), digest: `${digest}` };
   return collector.finish(result, wasEdited && scenario.grading ? UNGRADED_FORK : scenario.why);
+}
+
+/** Lengthens a run so that each request that the user has added can time out before the end. */
+function withTimeForReplies(scenario: Scenario): Scenario {
+  const { operationTimeoutTicks } = resolveSettings(scenario);
+  const ends = scenario.acts
+    .filter(({ kind, number }) => kind === 'request' && number >= FIRST_ADDED_ACT_NUMBER)
+    .map(({ at }) => at + operationTimeoutTicks + 2);
+  return { ...scenario, endTick: tick(Math.max(scenario.endTick, ...ends)) };
 }
 
 /** Converts an existing recording of a simulated or real run for the player. */

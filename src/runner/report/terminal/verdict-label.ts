@@ -2,7 +2,7 @@ import type { JudgedRow } from '../../run/judge.ts';
 import { VERDICT_NAMES, type Verdict } from '../../run/verdict.ts';
 
 /** A run's verdict, and for each checker the expected verdict (`wanted`) and whether it was `met`. */
-interface JudgedOutcome {
+export interface JudgedOutcome {
   readonly verdict: Verdict;
   readonly rows: readonly (Pick<JudgedRow, 'wanted' | 'verdict' | 'met'> & { readonly checker?: string })[];
 }

@@ -1,8 +1,7 @@
-import { formatCount } from '../../base/lib/words.ts';
-import type { RunOutcome } from '../../runner/report/recording/playback.ts';
-import { labelVerdict, type VerdictLabel } from '../../runner/report/terminal/verdict-label.ts';
-import { formatFactWarnings } from '../../runner/run/format-facts.ts';
-import type { RunFacts } from '../../runner/run/simulate.ts';
+import { formatCount } from '../../../base/lib/words.ts';
+import { formatFactWarnings } from '../../run/format-facts.ts';
+import type { RunFacts } from '../../run/simulate.ts';
+import { type JudgedOutcome, labelVerdict, type VerdictLabel } from './verdict-label.ts';
 
 /** Names lost keys and a split group for the badge. They need not fail a run, so its verdict can hide them. */
 function listDamage(facts: RunFacts | undefined): readonly string[] {
@@ -16,8 +15,8 @@ function listDamage(facts: RunFacts | undefined): readonly string[] {
 
 /** Puts that damage before the verdict. A pass with damage has a style of its own, which is not green. */
 export function createBadge(
-  outcome: RunOutcome,
-  originalRun?: RunOutcome,
+  outcome: JudgedOutcome & { readonly facts?: RunFacts | undefined },
+  originalRun?: JudgedOutcome,
 ): { readonly style: VerdictLabel['style'] | 'damaged'; readonly text: string } {
   const { style, text } = labelVerdict(outcome, originalRun);
   const damage = listDamage(outcome.facts);

@@ -1,0 +1,57 @@
+import type { Page } from 'playwright-core';
+import { chooseInMenu, inBrowser, open } from './page.ts';
+
+async function sendRead(page: Page, time: number, key?: string) {
+  await chooseInMenu(page, time, 1, 'Send it a request');
+  if (key !== undefined) await page.locator('[data-request]').getByLabel('Key').fill(key);
+  await page.keyboard.press('Enter');
+  return page.locator('h1', { hasText: `at ${time}:` }).innerText();
+}
+
+inBrowser('a request in the middle of a run is the only new result', async (t) => {
+  const { page } = await open();
+  t.regex(await sendRead(page, 160), /at tick 160 ends with ok, '\w+'$/);
+  t.is(await page.locator('[data-changed] li').count(), 1);
+  await page.close();
+});
+
+inBrowser('after a request at the last tick, the run goes on until the reply', async (t) => {
+  const { page } = await open();
+  t.regex(await sendRead(page, 699), /at tick 699 ends with ok, '\w+'$/);
+  await page.close();
+});
+
+inBrowser('the menu of the second ring forks the run that this ring shows', async (t) => {
+  const { page } = await open();
+  await chooseInMenu(page, 320, 7, 'Crash');
+  await page.locator('figure', { hasText: 'as written' }).locator('[data-node="9"]').click();
+  await page.getByRole('menuitem', { name: 'Crash' }).click();
+  await page.locator('h1', { hasText: 'n9 crashes' }).waitFor();
+  t.regex(await page.locator('[data-divergence]').innerText(), /^diverges from as written/);
+  t.is(await page.locator('[data-node="7"].crashed').count(), 0);
+  await page.close();
+});
+
+inBrowser('a fork cites no earlier failure, a long key is cut, and the seeds have an end', async (t) => {
+  const { page, complaints } = await open();
+  await chooseInMenu(page, 300, 7, 'Crash');
+  t.is(
+    await page.locator('h1', { hasText: 'n7' }).innerText(),
+    'n7 crashes at 300: Every operation ends as before',
+  );
+  t.is(await page.locator('[data-story]').count(), 0);
+  t.regex(
+    await sendRead(page, 400, 'k'.repeat(300)),
+    /^n1 is asked to read k{40}… at 400: .* ends with failed/,
+  );
+  await page.locator('[data-seed]').fill(`${Number.MAX_SAFE_INTEGER}`);
+  await page.keyboard.press('Enter');
+  await page.waitForURL(/seed=9007199254740991/);
+  await page.getByRole('button', { name: '+1' }).click();
+  t.is(
+    await page.locator('[data-error]').innerText(),
+    '9007199254740991 is the largest seed; enter a smaller one',
+  );
+  t.deepEqual(complaints, []);
+  await page.close();
+});
