@@ -36,7 +36,7 @@ useClock(player);
 const DEFAULT_TESTCASE = 'read.conf';
 const showsLessons = ref(false);
 
-const writeLink = useUrlSync(player, () => openTestcase(DEFAULT_TESTCASE));
+const getLink = useUrlSync(player, () => openTestcase(DEFAULT_TESTCASE));
 useKeyboardShortcuts(player);
 const isDraggingFile = useDroppedFiles(player);
 
@@ -66,7 +66,7 @@ async function openTestcase(file: string): Promise<boolean> {
       :history="player.history.value" can-close
       @close="player.history.value = undefined"
     />
-    <RunView v-else-if="player.currentBranch.value" :panels="PANELS" :write-link="writeLink" />
+    <RunView v-else-if="player.currentBranch.value" :panels="PANELS" :get-link="getLink" />
     <p v-else class="muted loading" role="status">{{ player.isBusy.value ? 'simulating …' : '' }}</p>
   </main>
   <p v-if="isDraggingFile" class="drop">Drop a testcase or a history</p>

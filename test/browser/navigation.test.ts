@@ -133,6 +133,7 @@ inBothBrowsers('typed text survives a change of tab and its own run, and is no s
   await typeScenario(page, text);
   await click(page, '[data-tab="events"]');
   t.is(await page.$eval('[data-event-search]', ({ value }) => value), 'crashes');
+  await until(page, `/^\\d of/.test(document.querySelector('#detail [role="status"]').textContent)`);
   await click(page, '[data-tab="scenario"]');
   await click(page, '[data-run]');
   await shows(page, 'h1', 'the group went through 1 crash');

@@ -3,12 +3,9 @@
 // band below. A visually hidden slider makes seeking accessible by keyboard.
 
 import { formatCount } from '../../base/lib/words.ts';
-import type { Branch } from '../branches/branch.ts';
 import { usePlayer } from '../player/player.ts';
 import { SPEEDS } from '../player/speeds.ts';
 import TimeBand from './time-band.vue';
-
-defineProps<{ branch: Branch }>();
 
 /** SVG paths of the button icons, in a 16 by 16 box. */
 const ICONS = {
@@ -62,10 +59,10 @@ function handleSliderInput(event: Event) {
         :aria-valuetext="`tick ${player.tick.value} of ${player.fullRange.to - 1}`"
         @input="handleSliderInput"
       />
-      <TimeBand :branch="branch" />
-      <template v-if="branch.parent">
-        <span class="small muted compared-name">{{ branch.parent.name }}</span>
-        <TimeBand :branch="branch.parent" is-parent />
+      <TimeBand :branch="player.branch" />
+      <template v-if="player.branch.parent">
+        <span class="small muted compared-name">{{ player.branch.parent.name }}</span>
+        <TimeBand :branch="player.branch.parent" is-parent />
       </template>
       <button
         v-if="player.isZoomed"

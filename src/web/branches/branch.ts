@@ -34,6 +34,9 @@ export interface Branch extends RunFindings {
   readonly forkedAt: number;
 }
 
+/** A failed client operation, a lost key, or a violation that a checker found. */
+export type ShownFinding = Branch['findings'][number];
+
 /** A fork as a link holds it. */
 export interface Fork {
   /** The index of the parent among the branches, where 0 is the original run. */

@@ -5,12 +5,10 @@ import { computed } from 'vue';
 import { formatCount } from '../../base/lib/words.ts';
 import { getNodeName } from '../../runner/report/recording/playback.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
-import type { Branch } from '../branches/branch.ts';
 import { usePlayer } from '../player/player.ts';
 import { useAsync } from '../player/use-async.ts';
 import { getRingView } from '../ring/views.ts';
 import { hostColorName } from '../style/palette.ts';
-import type { WorldState } from '../world/world-state.ts';
 import { describeHostFaults, getOpinion, listCurrentNodes, OPINION } from '../world/world-state.ts';
 import { countMessages, type MessageCounts } from './count-messages.ts';
 import NodeDetail from './node-detail.vue';
@@ -27,9 +25,7 @@ const sampleIndex = computed(() =>
 );
 
 const cards = computed(() => {
-  const [branch, world] = [player.currentBranch.value, player.world.value];
-  if (branch === undefined || world === undefined) return [];
-  const { playback, timeline, times } = branch;
+  const { playback, timeline, times } = player.branch;
   const windowStart = times.countBefore(player.tick.value - MESSAGE_WINDOW_TICKS);
   const messageCounts = countMessages(
     playback.log,
@@ -37,14 +33,14 @@ const cards = computed(() => {
     windowStart,
     player.playedEventCount.value,
   );
-  const nodeIds = listCurrentNodes(world, timeline.rows, playback.outcome.hosts);
-  return nodeIds.map((id) => createCard(id, branch, world, messageCounts));
+  const nodeIds = listCurrentNodes(player.world.value, timeline.rows, playback.outcome.hosts);
+  return nodeIds.map((id) => createCard(id, messageCounts));
 });
 /** The record count that fills a card's bar. */
 const fullBarCount = computed(() => Math.max(1, ...cards.value.map(({ recordCount }) => recordCount ?? 0)));
 
-function createCard(id: number, { playback, timeline }: Branch, world: WorldState, messages: MessageCounts) {
-  const { rows } = timeline;
+function createCard(id: number, messages: MessageCounts) {
+  const [{ playback }, { rows }, world] = [player.branch, player.branch.timeline, player.world.value];
   // A node's row is its index in the arrays of `world` and `messages`.
   const row = rows.rowOf(id);
   const hostCount = playback.outcome.hosts;

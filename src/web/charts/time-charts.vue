@@ -9,8 +9,7 @@ import { buildAgreementChart, buildBalanceChart, buildCopyCharts, buildOperation
 
 const player = usePlayer();
 const charts = useAsync(async () => {
-  const branch = player.currentBranch.value;
-  if (branch === undefined) return [];
+  const { branch } = player;
   const recordCounts = await player.runSource.call('getRecordCounts', branch.runId);
   const balanceCharts = recordCounts === undefined ? [] : [buildBalanceChart(recordCounts)];
   const copyCharts = buildCopyCharts(await player.runSource.call('getCopySamples', branch.runId));

@@ -5,7 +5,6 @@
 import { computed, ref, shallowRef, watch } from 'vue';
 import type { Story } from '../../runner/explain/story.ts';
 import { useTimeZoom } from '../band/use-time-zoom.ts';
-import type { Branch } from '../branches/branch.ts';
 import ActionMenu from '../controls/action-menu.vue';
 import { usePlayer } from '../player/player.ts';
 import { createPacketMenu } from '../ring/actions.ts';
@@ -31,8 +30,7 @@ const selectedSendEvent = ref<number>();
 
 /** The content that depends only on the run and the filter, so it is not recomputed during playback. */
 const runContent = computed(() => {
-  const branch = player.currentBranch.value;
-  if (branch === undefined) return undefined;
+  const { branch } = player;
   const { log, worldEvents } = branch.playback;
   // An operation without a reply has a negative `endEvent`.
   const requestsAndReplies = branch.playback.operations.flatMap(({ requestEvent, endEvent }) =>
@@ -70,8 +68,7 @@ const { size, repaint } = useCanvas(canvas, paint);
 const settledView = shallowRef(player.visibleRange.value);
 const painter = new DiagramPainter(new Palette());
 
-function collectContent(): DiagramContent | undefined {
-  if (runContent.value === undefined) return undefined;
+function collectContent(): DiagramContent {
   return {
     ...runContent.value,
     view: player.visibleRange.value,
@@ -84,10 +81,8 @@ function collectContent(): DiagramContent | undefined {
 }
 
 function paint(ctx: CanvasRenderingContext2D) {
-  const content = collectContent();
-  if (content === undefined) return;
   const startMs = performance.now();
-  painter.paint(ctx, content);
+  painter.paint(ctx, collectContent());
   // Read by the page benchmark.
   ctx.canvas.dataset['paintMs'] = (performance.now() - startMs).toFixed(2);
 }
@@ -109,15 +104,14 @@ useTimeZoom(player, canvas, { left: LEFT_MARGIN, right: RIGHT_MARGIN, canStartDr
 /** Opens the menu of the clicked packet, or else seeks. d3 suppresses clicks that end a drag. */
 async function handleClick(event: MouseEvent) {
   const content = collectContent();
-  if (content === undefined) return;
   player.isPlaying.value = false;
   selectedSendEvent.value = findPacketAt(content, event.offsetX, event.offsetY);
   if (selectedSendEvent.value === undefined) player.goTo(xToTick(event.offsetX, content));
-  else await openPacketMenu(content.branch, selectedSendEvent.value, event);
+  else await openPacketMenu(selectedSendEvent.value, event);
 }
 
-async function openPacketMenu(branch: Branch, sendEventIndex: number, { clientX, clientY }: MouseEvent) {
-  const { title, actions } = await createPacketMenu(player, branch, sendEventIndex);
+async function openPacketMenu(sendEventIndex: number, { clientX, clientY }: MouseEvent) {
+  const { title, actions } = await createPacketMenu(player, player.branch, sendEventIndex);
   const seekAction = { label: 'Go to it', onSelect: () => player.goPastEvent(sendEventIndex) };
   await menu.value?.open({ x: clientX, y: clientY }, title, [seekAction, ...actions]);
 }
@@ -125,9 +119,9 @@ async function openPacketMenu(branch: Branch, sendEventIndex: number, { clientX,
 /** The caption below the diagram, which also serves as its text alternative. */
 const summary = computed(() => {
   const { from, to } = settledView.value;
-  const packetIndex = runContent.value?.packetIndex;
-  const [firstPacket = 0, endPacket = 0] = packetIndex?.findSentRange(Math.floor(from), Math.ceil(to)) ?? [];
-  const lostCount = packetIndex?.countLost(firstPacket, endPacket) ?? 0;
+  const { packetIndex } = runContent.value;
+  const [firstPacket, endPacket] = packetIndex.findSentRange(Math.floor(from), Math.ceil(to));
+  const lostCount = packetIndex.countLost(firstPacket, endPacket);
   const lostSuffix = lostCount === 0 ? '' : `, ${lostCount.toLocaleString('en')} lost`;
   const range = `from tick ${Math.max(0, Math.floor(from))} to ${Math.floor(to)}`;
   const count = endPacket - firstPacket;

@@ -10,9 +10,8 @@ import { filter, isShown } from './filter.ts';
 defineProps<{ hasPairButton?: boolean }>();
 
 const player = usePlayer();
-const { currentBranch } = player;
-const groups = computed(() => (currentBranch.value ? listMessageGroups(currentBranch.value.playback) : []));
-const nodeIds = computed(() => player.currentBranch.value?.timeline.rows.ids ?? []);
+const groups = computed(() => listMessageGroups(player.branch.playback));
+const nodeIds = computed(() => player.branch.timeline.rows.ids);
 </script>
 
 <template>

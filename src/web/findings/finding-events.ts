@@ -1,8 +1,5 @@
-import type { RunFindings } from '../../runner/report/recording/finding.ts';
 import type { OperationBar } from '../../runner/report/recording/playback.ts';
-
-/** A failure in a run: a failed client operation, a lost key, or a violation that a checker found. */
-export type ShownFinding = RunFindings['findings'][number];
+import type { ShownFinding } from '../branches/branch.ts';
 
 /** Only the finding of a checker has a row in the verdict table. */
 const isViolation = ({ row }: ShownFinding): boolean => row !== undefined;

@@ -7,17 +7,16 @@ import { computed } from 'vue';
 import { formatDamage } from '../../runner/report/terminal/damage.ts';
 import type { Branch } from '../branches/branch.ts';
 import { describeComparison } from '../branches/changed-results.ts';
-import { useCopy } from '../controls/use-copy.ts';
+import CopyButton from '../controls/copy-button.vue';
 import { usePlayer } from '../player/player.ts';
 import { speedToFollow } from '../player/speeds.ts';
 import LegibleText from '../style/legible-text.vue';
 import { describeUnmetExpectations } from './unmet-expectations.ts';
 
-const props = defineProps<{ branch: Branch; writeLink: () => Promise<void> }>();
+const props = defineProps<{ branch: Branch; getLink: () => Promise<string> }>();
 
 const player = usePlayer();
 const { outcome, comparison, selectedFinding, findingsInOrder } = player;
-const { copyStatus, copy } = useCopy();
 /** What the current fork does to clients; undefined for the original run. */
 const forkEffect = computed(() => {
   const effect = comparison.value && describeComparison(comparison.value);
@@ -46,16 +45,6 @@ const damage = computed(() => {
   return formatDamage(facts && isFinding ? { ...facts, violations: [] } : facts);
 });
 const unmetExpectations = computed(() => outcome.value && describeUnmetExpectations(outcome.value));
-const SHARE_LABELS = {
-  idle: 'Copy link to this moment',
-  copied: 'Link copied',
-  failed: 'Copy it from the address bar',
-};
-
-async function copyLink() {
-  await props.writeLink();
-  await copy(location.href);
-}
 
 /** The lead-in and lead-out when replaying a failure. */
 const TICKS_BEFORE = 6;
@@ -116,11 +105,10 @@ async function forkWithoutCause() {
       >
         {{ whatIfLabel }}
       </button>
-      <button
-        v-if="branch.parent && player.originalBranch" type="button"
-        @click="player.switchTo(player.originalBranch)"
-      >Back to the run as written</button>
-      <button type="button" data-share @click="copyLink">{{ SHARE_LABELS[copyStatus] }}</button>
+      <button v-if="branch.parent" type="button" @click="player.switchTo(player.originalBranch)">
+        Back to the run as written
+      </button>
+      <CopyButton :get-text="getLink" advice="Copy it from the address bar" data-share>Copy link to this moment</CopyButton>
       <span v-if="findingsInOrder.length > 1" class="steps small">
         <button
           type="button" class="quiet" aria-label="Previous failure" title="Previous failure (p)"

@@ -12,9 +12,9 @@ const WRITE_INTERVAL_MS = 320;
  * Keeps the fragment of the URL and the player equal, so that Back, Forward, a reload and a shared link all
  * show the same.
  * @param openDefault opens a run for a URL that names none
- * @returns a function that updates the URL at once
+ * @returns a function that gives the URL of this very moment
  */
-export function useUrlSync(player: Player, openDefault: () => Promise<unknown>): () => Promise<void> {
+export function useUrlSync(player: Player, openDefault: () => Promise<unknown>): () => Promise<string> {
   /** The fragment that was last written or opened. */
   let knownFragment = location.hash;
   /** The run and page of the current history entry; undefined until the entry is written. */
@@ -85,5 +85,5 @@ export function useUrlSync(player: Player, openDefault: () => Promise<unknown>):
   useWindowEvent('hashchange', openLink);
   onMounted(openLink);
   onBeforeUnmount(() => clearTimeout(timer));
-  return write;
+  return () => write().then(() => location.href);
 }

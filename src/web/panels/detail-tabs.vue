@@ -19,7 +19,7 @@ const player = usePlayer();
 const { tab } = player;
 /** The explanation of the selected finding; undefined while loading, and null if there is none. */
 const story = useAsync(async () => {
-  const [finding, findings = []] = [player.selectedFinding.value, player.currentBranch.value?.findings];
+  const [finding, { findings }] = [player.selectedFinding.value, player.branch];
   return (finding && (await player.query('explainFinding', findings.indexOf(finding)))) ?? null;
 });
 const BUILT_IN_TABS: readonly Tab[] = ['story', 'events', 'messages'];

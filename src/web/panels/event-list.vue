@@ -19,21 +19,19 @@ import { useEventSearch } from './use-event-search.ts';
 const LINE_HEIGHT_PX = 26;
 
 const player = usePlayer();
-const log = computed(() => player.currentBranch.value?.playback.log);
+const log = computed(() => player.branch.playback.log);
 const scrollContainer = ref<HTMLElement>();
 const { query } = filter;
 const { matches: searchMatches, isSearching } = useEventSearch(player, query);
 
 /** The event shown in each row of the list. */
-const eventIndexes = computed(() => {
-  const playback = player.currentBranch.value?.playback;
-  if (playback === undefined) return new Int32Array();
-  return filterEvents(playback.log, {
-    hiddenCodes: findHiddenCodes(playback),
+const eventIndexes = computed(() =>
+  filterEvents(log.value, {
+    hiddenCodes: findHiddenCodes(player.branch.playback),
     node: filter.onlyNode.value,
     candidates: searchMatches.value,
-  });
-});
+  }),
+);
 const virtualizer = useVirtualizer(
   computed(() => ({
     count: eventIndexes.value.length,
@@ -70,12 +68,12 @@ const visibleRows = computed(() =>
 );
 // Fetch the descriptions of the rows that have scrolled into view.
 watch(
-  [visibleRows, player.currentBranch],
+  [visibleRows, () => player.branch],
   async ([rows, branch]) => {
     const missing = rows
       .map(({ eventIndex }) => eventIndex)
       .filter((eventIndex) => !descriptions.value.has(eventIndex));
-    if (branch === undefined || missing.length === 0) return;
+    if (missing.length === 0) return;
     const texts = await player.runSource.call('describeEvents', branch.runId, missing);
     if (player.currentBranch.value === branch)
       descriptions.value = new Map([
@@ -88,22 +86,19 @@ watch(
 
 const statusText = computed(() => {
   if (isSearching.value) return 'searching …';
-  const totalCount = log.value?.length ?? 0;
-  return `${eventIndexes.value.length.toLocaleString('en')} of ${totalCount.toLocaleString('en')} events`;
+  return `${eventIndexes.value.length.toLocaleString('en')} of ${log.value.length.toLocaleString('en')} events`;
 });
 
 const menu = ref<InstanceType<typeof ActionMenu>>();
-const isSendEvent = (eventIndex: number) => log.value?.kind[eventIndex] === getKindCode('sent');
+const isSendEvent = (eventIndex: number) => log.value.kind[eventIndex] === getKindCode('sent');
 
 /** Opens a packet's context menu, which cannot be reached by keyboard on the ring. */
 function openMenu(sendEvent: number, event: Event) {
-  const branch = player.currentBranch.value;
-  if (branch === undefined) return;
   const { left, bottom } = (event.currentTarget as Element).getBoundingClientRect();
   void menu.value?.open(
     { x: left, y: bottom },
     descriptions.value.get(sendEvent) ?? '',
-    listPacketActions(player, branch, sendEvent),
+    listPacketActions(player, player.branch, sendEvent),
   );
 }
 </script>
@@ -129,7 +124,7 @@ function openMenu(sendEvent: number, event: Event) {
             type="button" class="quiet event" :title="makeLegible(descriptions.get(eventIndex) ?? '')"
             @click="player.goPastEvent(eventIndex)"
           >
-            <span class="tick">{{ log?.tick[eventIndex] }}</span>
+            <span class="tick">{{ log.tick[eventIndex] }}</span>
             <LegibleText :text="descriptions.get(eventIndex) ?? '…'" />
           </button>
           <button

@@ -24,7 +24,7 @@ const recordChanges = useAsync(async () => {
 /** Each node's record at the playback time. */
 const storedRecords = computed(() => {
   const time = player.time.value;
-  const isPastLastTick = time > (player.currentBranch.value?.times.lastTick ?? 0);
+  const isPastLastTick = time > player.branch.times.lastTick;
   const latestByNode = new Map<number, Holding>();
   for (const change of recordChanges.value ?? []) {
     if (change.tick >= time && !isPastLastTick) break;
@@ -41,18 +41,21 @@ const newestVersion = computed(
       .sort((a, b) => Number.parseInt(b, 10) - Number.parseInt(a, 10))[0],
 );
 
-const namedReplicas = useNamedReplicas(player, () => player.currentBranch.value);
+const namedReplicas = useNamedReplicas(player, () => player.branch);
+const rows = computed(() => player.branch.timeline.rows);
+/** The selected node's index in the arrays of `world`; -1 if there is none or it is down. */
+const viewerRow = computed(() => findViewerRow(player.world.value, rows.value, player.selectedNode.value));
 /** The key's replicas according to the selected node, or according to most nodes if none is selected. */
 const replicas = computed<readonly number[]>(() => {
   if (namedReplicas.value !== undefined) return namedReplicas.value;
-  const [branch, world, key] = [player.currentBranch.value, player.world.value, player.selectedKey.value];
-  if (branch === undefined || world === undefined || key === undefined) return [];
-  const [{ rows }, { ring }] = [branch.timeline, branch.playback];
-  // A node's row is its index in the arrays of `world`.
-  const row = findViewerRow(world, rows, player.selectedNode.value);
+  const [world, key, { ring }] = [player.world.value, player.selectedKey.value, player.branch.playback];
   const ringView =
-    row < 0 ? compareRingViews(world, rows, ring).mostCommon : getRingView(world, rows, ring, row);
-  return ringView === undefined ? [] : new KeyPlacements(ring).findReplicas(key, ringView);
+    viewerRow.value < 0
+      ? compareRingViews(world, rows.value, ring).mostCommon
+      : getRingView(world, rows.value, ring, viewerRow.value);
+  return ringView === undefined || key === undefined
+    ? []
+    : new KeyPlacements(ring).findReplicas(key, ringView);
 });
 /** The replicas that lack the key, once some node has it. */
 const emptyReplicas = computed(() =>
@@ -61,13 +64,11 @@ const emptyReplicas = computed(() =>
     : replicas.value.filter((id) => !storedRecords.value.some(({ node }) => node === id)),
 );
 const viewpointLabel = computed(() => {
-  const [rows, world] = [player.currentBranch.value?.timeline.rows, player.world.value];
-  const node = world && rows?.ids[findViewerRow(world, rows, player.selectedNode.value)];
+  const node = rows.value.ids[viewerRow.value];
   return node === undefined
     ? 'by the ring that most nodes see'
     : `as ${player.getNodeName(node)} sees the ring`;
 });
-const keys = computed(() => player.currentBranch.value?.playback.keys ?? []);
 /** The message to show if no node has a record. */
 const emptyReason = computed(() => {
   if (player.selectedKey.value === undefined) return 'no key is selected';
@@ -78,8 +79,7 @@ const emptyReason = computed(() => {
 });
 
 function isCrashed(node: number): boolean {
-  const row = player.currentBranch.value?.timeline.rows.rowOf(node) ?? -1;
-  return player.world.value?.nodeStates[row] === 'crashed';
+  return player.world.value.nodeStates[rows.value.rowOf(node)] === 'crashed';
 }
 
 const typedKey = computed({
@@ -96,7 +96,7 @@ const typedKey = computed({
       <input v-model.lazy="typedKey" type="text" list="keys" class="mono" spellcheck="false" autocomplete="off" data-key />
     </label>
     <datalist id="keys">
-      <option v-for="key in keys.slice(0, MAX_SUGGESTIONS)" :key="key" :value="key"></option>
+      <option v-for="key in player.branch.playback.keys.slice(0, MAX_SUGGESTIONS)" :key="key" :value="key"></option>
     </datalist>
     <p v-if="replicas.length > 0" class="small">
       {{ viewpointLabel }}:

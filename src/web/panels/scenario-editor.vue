@@ -10,13 +10,13 @@ const drafts = reactive(new Map<string, string>());
 
 import { computed, ref, shallowRef, watch } from 'vue';
 import { usePlayer } from '../player/player.ts';
-import { addExtension } from '../shell/use-dropped-files.ts';
+import { addExtension } from '../testcases/add-extension.ts';
 import { InvalidInput } from '../simulator/run-source.ts';
 import CodeEditor from './code-editor.vue';
 import ScenarioFile from './scenario-file.vue';
 
 const player = usePlayer();
-const runKey = computed(() => JSON.stringify([player.request.value, player.currentBranch.value?.changes]));
+const runKey = computed(() => JSON.stringify([player.request.value, player.branch.changes]));
 const mistake = shallowRef<InvalidInput>();
 const message = ref<HTMLElement>();
 

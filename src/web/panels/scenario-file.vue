@@ -3,10 +3,10 @@
 // fills the slots with an editor.
 
 import { computed } from 'vue';
-import { useCopy } from '../controls/use-copy.ts';
+import CopyButton from '../controls/copy-button.vue';
 import { usePlayer } from '../player/player.ts';
 import { useAsync } from '../player/use-async.ts';
-import { addExtension } from '../shell/use-dropped-files.ts';
+import { addExtension } from '../testcases/add-extension.ts';
 
 /** `draft` is what the user has made of the file. */
 const props = defineProps<{ draft?: string | undefined }>();
@@ -15,8 +15,6 @@ const player = usePlayer();
 const exported = useAsync(() => player.query('exportScenario'));
 /** Undefined while loading. */
 const text = computed(() => props.draft ?? exported.value);
-const { copyStatus, copy } = useCopy();
-const COPY_LABELS = { idle: 'Copy', copied: 'Copied', failed: 'Select the text to copy it' };
 /** The browser reads a download's URL after the click has returned, so it is revoked with a delay. */
 const REVOKE_DELAY_MS = 1_000;
 
@@ -38,7 +36,7 @@ function download(content: string) {
     </slot>
     <div class="row">
       <slot name="buttons" :text="text"></slot>
-      <button type="button" :disabled="!text" data-copy @click="copy(text ?? '')">{{ COPY_LABELS[copyStatus] }}</button>
+      <CopyButton v-if="text" :get-text="() => text ?? ''" advice="Select the text to copy it" data-copy />
       <button type="button" :disabled="!text" @click="download(text ?? '')">Download</button>
     </div>
   </section>

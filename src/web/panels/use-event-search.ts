@@ -1,4 +1,4 @@
-import { type Ref, ref, shallowRef, watch } from 'vue';
+import { type Ref, ref, shallowRef, watchEffect } from 'vue';
 import type { Player } from '../player/player.ts';
 
 /** Searching all events is slow, so it waits for a pause in typing. */
@@ -10,7 +10,8 @@ export function useEventSearch(player: Player, query: Readonly<Ref<string>>) {
   const matches = shallowRef<Int32Array>();
   const isSearching = ref(false);
   let searchTimer = 0;
-  watch([query, player.currentBranch], ([text, branch]) => {
+  watchEffect(() => {
+    const [text, branch] = [query.value, player.currentBranch.value];
     clearTimeout(searchTimer);
     isSearching.value = text !== '';
     if (text === '') matches.value = undefined;

@@ -4,12 +4,17 @@ import type { ScenarioChange } from '../../runner/report/recording/change.ts';
 import { getNodeName } from '../../runner/report/recording/playback.ts';
 import type { RunRequest, Simulator } from '../../runner/report/session/simulator.ts';
 import type { HistoryReport } from '../../runner/report/terminal/history-report.ts';
-import { type Branch, type Fork, findBranch, listForks, openBranch } from '../branches/branch.ts';
+import {
+  type Branch,
+  type Fork,
+  findBranch,
+  listForks,
+  openBranch,
+  type ShownFinding,
+} from '../branches/branch.ts';
 import { compareOperations } from '../branches/changed-results.ts';
-import type { ShownFinding } from '../findings/finding-events.ts';
 import { type ArgsOf, CancelledRun, type RunMethod, type RunSource } from '../simulator/run-source.ts';
 import { listFaultIntervals } from '../world/fault-intervals.ts';
-import type { WorldState } from '../world/world-state.ts';
 import { NORMAL_SPEED } from './speeds.ts';
 import type { Tab } from './tabs.ts';
 import { clampView, followTime, type TimeRange, viewAround, zoomView } from './time-range.ts';
@@ -70,9 +75,7 @@ export class Player {
     Math.min(Math.floor(this.time.value), this.currentBranch.value?.times.lastTick ?? 0),
   );
   /** The state of all nodes and links at the playback time. */
-  readonly world = computed<WorldState | undefined>(() =>
-    this.currentBranch.value?.timeline.stateAt(this.playedEventCount.value),
-  );
+  readonly world = computed(() => this.branch.timeline.stateAt(this.playedEventCount.value));
   readonly outcome = computed(() => this.currentBranch.value?.playback.outcome);
   /** How the operations of the current fork differ from those of its parent. */
   readonly comparison = computed(() => {
@@ -82,9 +85,7 @@ export class Player {
   /** The nodes that the selected failure of membership is about. */
   readonly markedNodes = computed(() => this.selectedFinding.value?.markedNodes ?? []);
   /** A finding's `moment` is the number of events up to and including the failure. */
-  readonly findingsInOrder = computed(
-    () => this.currentBranch.value?.findings.toSorted((a, b) => a.moment - b.moment) ?? [],
-  );
+  readonly findingsInOrder = computed(() => this.branch.findings.toSorted((a, b) => a.moment - b.moment));
 
   constructor(runSource: RunSource) {
     this.runSource = runSource;
@@ -93,8 +94,13 @@ export class Player {
     };
   }
 
-  get originalBranch(): Branch | undefined {
-    return this.branches.value[0];
+  /** The current branch, for the views, which exist only once a run is open. */
+  get branch(): Branch {
+    return must(this.currentBranch.value, 'an open run');
+  }
+
+  get originalBranch(): Branch {
+    return must(this.branches.value[0], 'an open run');
   }
 
   /** The time range of the whole run. */
@@ -115,7 +121,7 @@ export class Player {
   }
 
   getNodeName(nodeId: number): string {
-    return getNodeName(this.currentBranch.value?.playback ?? { names: [] }, nodeId);
+    return getNodeName(this.branch.playback, nodeId);
   }
 
   /** Selects a node, or clears the selection if the node is already selected. */
@@ -256,9 +262,8 @@ export class Player {
   selectFinding(finding: ShownFinding | undefined): void {
     if (finding === undefined) return;
     this.selectedFinding.value = finding;
-    this.isPlaying.value = false;
     if (finding.key !== undefined || finding.markedNodes) this.selectedKey.value = finding.key;
-    if (this.currentBranch.value?.playback.runsOwnNode)
+    if (this.branch.playback.runsOwnNode)
       this.setVisibleRange(viewAround(finding.from, finding.to + 1, this.fullRange));
     this.goToEventCount(finding.moment);
   }
@@ -304,27 +309,24 @@ export class Player {
     this.isPlaying.value = true;
   }
 
-  /** Seeks to the time at which `eventCount` events have happened. */
+  /** Pauses at the time at which `eventCount` events have happened. */
   goToEventCount(eventCount: number): void {
-    const times = this.currentBranch.value?.times;
-    if (times !== undefined) this.goTo(times.timeOf(eventCount));
+    this.pauseAt(this.branch.times.timeOf(eventCount));
   }
 
-  /** Seeks to just after the event with this index. */
+  /** Pauses just after the event with this index. */
   goPastEvent(eventIndex: number): void {
     this.goToEventCount(eventIndex + 1);
   }
 
   /** Pauses and moves by `count` events; backward if negative. */
   stepEvent(count: number): void {
-    this.isPlaying.value = false;
     this.goToEventCount(this.playedEventCount.value + count);
   }
 
   /** Pauses and moves by `count` tick boundaries; backward if negative. */
   stepTick(count: number): void {
-    this.isPlaying.value = false;
-    this.goTo(count > 0 ? Math.floor(this.time.value) + count : Math.ceil(this.time.value) + count);
+    this.pauseAt(count > 0 ? Math.floor(this.time.value) + count : Math.ceil(this.time.value) + count);
   }
 
   /** Plays or pauses. At the end of the run, playing starts over. */

@@ -29,7 +29,7 @@ const player = new Player(props.source);
 if (props.metadata.isFromLiveCluster) player.speed.value = REAL_SPEED;
 provide(PLAYER, player);
 useClock(player);
-const writeLink = useUrlSync(player, openDefaultRun);
+const getLink = useUrlSync(player, openDefaultRun);
 useKeyboardShortcuts(player);
 const { outcome } = player;
 
@@ -67,7 +67,7 @@ const panels = computed(() => ({
       {{ metadata.isFromLiveCluster ? 'replaying the nodes’ records …' : 'simulating …' }}
     </p>
     <p v-for="remark in outcome?.remarks" :key="remark" class="small muted">note: {{ remark }}</p>
-    <RunView :panels="panels" :write-link="writeLink" />
+    <RunView :panels="panels" :get-link="getLink" />
   </main>
   <CommandDialog />
 </template>

@@ -5,15 +5,13 @@ import { computed } from 'vue';
 import { usePlayer } from '../player/player.ts';
 import { FAMILY_LABELS, listMessageGroups } from '../world/families.ts';
 
-const { currentBranch } = usePlayer();
+const player = usePlayer();
 const entries = computed(() => {
-  const codes = [currentBranch.value, currentBranch.value?.parent].flatMap((value) => [
-    ...new Set(value?.playback.log.message),
-  ]);
-  const playback = currentBranch.value?.playback;
-  const sent = (playback ? listMessageGroups(playback) : [])
+  const { playback, parent } = player.branch;
+  const codes = [...new Set(playback.log.message), ...new Set(parent?.playback.log.message)];
+  const sent = listMessageGroups(playback)
     .filter((group) => group.codes.some((code) => codes.includes(code)))
-    .map(({ family, label }) => ({ family, label: playback?.runsStore ? label : 'delivered' }));
+    .map(({ family, label }) => ({ family, label: playback.runsStore ? label : 'delivered' }));
   return [...sent, { family: 'lost', label: FAMILY_LABELS.lost }];
 });
 </script>

@@ -8,8 +8,8 @@ import { usePlayer } from '../player/player.ts';
 
 const player = usePlayer();
 const divergence = computed(() => {
-  const [current, compared] = [player.currentBranch.value, player.currentBranch.value?.parent];
-  if (current === undefined || compared === undefined) return undefined;
+  const [current, compared] = [player.branch, player.branch.parent];
+  if (compared === undefined) return undefined;
   const eventIndex = findFirstDifference(current.playback.log, compared.playback.log);
   if (eventIndex === undefined) return { eventIndex, text: 'the same events' };
   // One of the logs may end just before this event.
@@ -20,7 +20,7 @@ const divergence = computed(() => {
 
 /** Returns the CSS class of a verdict. `intended` is a failure that the testcase demonstrates on purpose. */
 function getVerdictStyle({ playback }: Branch): string {
-  return createBadge(playback.outcome, player.originalBranch?.playback.outcome).style;
+  return createBadge(playback.outcome, player.originalBranch.playback.outcome).style;
 }
 </script>
 

@@ -2,15 +2,14 @@
 // Shown when the user requests a fork (a rerun with changes) on a page that holds only a recording. It offers
 // the shell command that runs the fork.
 
-import { ref, watch } from 'vue';
-import { useCopy } from '../controls/use-copy.ts';
+import { computed, ref, watch } from 'vue';
+import CopyButton from '../controls/copy-button.vue';
 import { usePlayer } from '../player/player.ts';
 import LegibleText from '../style/legible-text.vue';
 
 const player = usePlayer();
 const dialog = ref<HTMLDialogElement>();
-const { copyStatus, copy } = useCopy();
-const COPY_LABELS = { idle: 'Copy', copied: 'Copied', failed: 'Select the command to copy it' };
+const command = computed(() => player.unavailableFork.value?.command ?? '');
 
 // The player opens the dialog by setting `unavailableFork`; closing the dialog clears it.
 watch(player.unavailableFork, (fork) => {
@@ -24,21 +23,15 @@ watch(player.unavailableFork, (fork) => {
     @click.self="dialog?.close()" @close="player.unavailableFork.value = undefined"
   >
     <h2 id="command-dialog-title"><LegibleText :text="player.unavailableFork.value?.name" /></h2>
-    <template v-if="player.unavailableFork.value?.command">
+    <template v-if="command">
       <p>This page holds the run as it was recorded. The command runs it again with this change,
         and shows both side by side:</p>
-      <pre tabindex="0"><code>{{ player.unavailableFork.value.command }}</code></pre>
+      <pre tabindex="0"><code>{{ command }}</code></pre>
     </template>
     <p v-else>This page holds the run as it was recorded, and no command can run it again.</p>
     <div>
       <button type="button" @click="dialog?.close()">Close</button>
-      <button
-        v-if="player.unavailableFork.value?.command"
-        type="button" class="primary" autofocus
-        @click="copy(player.unavailableFork.value.command)"
-      >
-        {{ COPY_LABELS[copyStatus] }}
-      </button>
+      <CopyButton v-if="command" class="primary" :get-text="() => command" advice="Select the command to copy it" />
     </div>
   </dialog>
 </template>

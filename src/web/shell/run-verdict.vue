@@ -19,7 +19,7 @@ const ICONS = {
 const player = usePlayer();
 const { outcome } = player;
 const label = computed(
-  () => outcome.value && createBadge(outcome.value, player.originalBranch?.playback.outcome),
+  () => outcome.value && createBadge(outcome.value, player.originalBranch.playback.outcome),
 );
 /** Whether the run's digest matches that of the link that opened it; undefined if there is none. */
 const matchesLink = computed(() => {

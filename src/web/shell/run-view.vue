@@ -18,7 +18,7 @@ import '../style/page.css';
 defineProps<{
   /** Components for the optional tabs. A tab without a component is hidden. */
   panels: Readonly<Partial<Record<Tab, Component>>>;
-  writeLink: () => Promise<void>;
+  getLink: () => Promise<string>;
 }>();
 
 const player = usePlayer();
@@ -43,8 +43,8 @@ async function showMembers(nodeId: number, shown: Branch): Promise<void> {
 
 <template>
   <template v-if="branch">
-    <RunHeadline :branch="branch" :write-link="writeLink" />
-    <TimeSection :branch="branch" />
+    <RunHeadline :branch="branch" :get-link="getLink" />
+    <TimeSection />
     <div class="columns" :class="[tab, { comparing: branch.parent }]">
       <div class="stage">
         <div class="rings" :class="{ comparing: branch.parent }">

@@ -2,6 +2,7 @@ import { type Ref, ref } from 'vue';
 import { isTyping } from '../controls/is-typing.ts';
 import { useWindowEvent } from '../controls/use-window-event.ts';
 import type { Player } from '../player/player.ts';
+import { addExtension } from '../testcases/add-extension.ts';
 import { readDroppedFile } from './read-dropped-file.ts';
 
 /**
@@ -65,10 +66,4 @@ function isHistory(name: string, text: string): boolean {
   if (/\.(edn|ndjson|jsonl|csv|tsv|log|txt)$/.test(name)) return true;
   // A testcase has one of these top-level fields, in YAML, JSON or classic syntax.
   return !/^(\{? *")?(title|cluster|faults|workload|profile|services|protocol|MAX_NNB)"? *:/m.test(text);
-}
-
-/** Adds the extension that selects the parser, if `name` lacks one. Only `.conf` testcases have `MAX_NNB`. */
-export function addExtension(name: string, text: string): string {
-  if (/\.(ya?ml|conf)$/.test(name)) return name;
-  return /^MAX_NNB *:/m.test(text) ? `${name}.conf` : `${name}.yaml`;
 }

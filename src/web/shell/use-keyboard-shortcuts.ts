@@ -28,7 +28,7 @@ export function useKeyboardShortcuts(player: Player): void {
       },
     };
     const shortcut = shortcuts[key];
-    if (shortcut === undefined) return;
+    if (shortcut === undefined || player.currentBranch.value === undefined) return;
     event.preventDefault();
     shortcut();
   });

@@ -17,14 +17,9 @@ const MAX_CHANGED_RESULTS = 30;
 const props = defineProps<{ story: Story | null | undefined }>();
 
 const player = usePlayer();
-const steps = computed(() => {
-  const playback = player.currentBranch.value?.playback;
-  return playback === undefined ? [] : listSteps(props.story?.lines ?? [], playback);
-});
+const steps = computed(() => listSteps(props.story?.lines ?? [], player.branch.playback));
 const changedResults = computed(() => player.comparison.value?.changed.slice(0, MAX_CHANGED_RESULTS) ?? []);
-const losses = computed(
-  () => player.currentBranch.value?.findings.filter(({ isLostKey }) => isLostKey) ?? [],
-);
+const losses = computed(() => player.branch.findings.filter(({ isLostKey }) => isLostKey));
 
 /** The event index of the last story line before the playback time. */
 const currentEventIndex = computed(
@@ -44,15 +39,10 @@ function scrollToCurrentLine() {
 }
 // `post` waits until the current line has been rendered.
 watch([currentEventIndex, container], scrollToCurrentLine, { flush: 'post' });
-
-function seekToEvent(eventIndex: number) {
-  player.isPlaying.value = false;
-  player.goPastEvent(eventIndex);
-}
 </script>
 
 <template>
-  <div v-if="player.outcome.value" ref="container" class="panel-body">
+  <div ref="container" class="panel-body">
     <section v-if="losses.length > 0" class="losses small" aria-label="Lost keys" data-lost-keys>
       <span class="muted">lost keys</span>
       <button
@@ -64,7 +54,7 @@ function seekToEvent(eventIndex: number) {
     <section v-if="changedResults.length > 0" aria-label="What the change does" data-changed>
       <ol class="steps">
         <li v-for="{ before, after } in changedResults" :key="after.requestEvent" class="past">
-          <button type="button" class="quiet" @click="seekToEvent(after.requestEvent)">
+          <button type="button" class="quiet" @click="player.goPastEvent(after.requestEvent)">
             <span class="numbers tick">{{ after.from }}</span>
             <span>
               <LegibleText :text="after.text" />:
@@ -89,7 +79,7 @@ function seekToEvent(eventIndex: number) {
           ]"
           :aria-current="line.eventIndex === currentEventIndex ? 'step' : undefined"
         >
-          <button type="button" class="quiet" @click="seekToEvent(line.eventIndex)">
+          <button type="button" class="quiet" @click="player.goPastEvent(line.eventIndex)">
             <span class="numbers tick">{{ line.tick }}</span>
             <LegibleText :text="line.text" />
           </button>
@@ -100,7 +90,7 @@ function seekToEvent(eventIndex: number) {
         <ul class="muted"><li v-for="line in story.conditions" :key="line">{{ line }}</li></ul>
       </details>
     </section>
-    <TestcaseResults :outcome="player.outcome.value" />
+    <TestcaseResults :outcome="player.branch.playback.outcome" />
   </div>
 </template>
 
