@@ -5,7 +5,7 @@
 
 import { getOrAdd } from '../../check/collections.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { withoutSnapshots } from '../../systems/native/snapshot/host-snapshots.ts';
+import { withoutSnapshots } from '../../systems/native/snapshot/snapshot-switch.ts';
 import { isUserError } from '../open/internal-error.ts';
 import { prepareTestcase } from '../open/load.ts';
 import type { TestcaseText } from '../open/testcase.ts';

@@ -8,7 +8,7 @@ import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
 import { badUsage } from '../../base/os/user-error.ts';
 import type { Baseline } from '../../sim/scenario/baseline.ts';
 import { takeCodeNews } from '../../systems/native/code-coverage/collector.ts';
-import { withoutSnapshots } from '../../systems/native/snapshot/host-snapshots.ts';
+import { withoutSnapshots } from '../../systems/native/snapshot/snapshot-switch.ts';
 import { prepareTestcase } from '../open/load.ts';
 import { MEASURE_VARIABLE } from '../open/measured-testcase.ts';
 import { loadStore } from '../open/stores.ts';

@@ -6,7 +6,7 @@ import type { ProgramInspector } from '../../sim/kernel/program.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { type Host, isRunning } from '../../sim/world/host.ts';
 import type { World } from '../../sim/world/world.ts';
-import { withoutSnapshots } from '../../systems/native/snapshot/host-snapshots.ts';
+import { withoutSnapshots } from '../../systems/native/snapshot/snapshot-switch.ts';
 import { playUntilOverOrHung } from '../../systems/protocol/time-limit.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 import type { KernelNode } from '../../systems/services/kernel-node.ts';

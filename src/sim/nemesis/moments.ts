@@ -3,6 +3,7 @@
  * for a while. That leaves out heartbeats and the steady load, and keeps elections, catching up and snapshots.
  */
 
+import { cut, isText } from '../../base/lib/readable-text.ts';
 import { toPlainText } from '../../base/lib/terminal-codes.ts';
 import { RANDOM_VALUE_LENGTH } from '../clients/draw-operation.ts';
 import type { RoundLimits } from '../scenario/rounds/limits.ts';
@@ -10,7 +11,6 @@ import { type DiskEvent, UNLOGGED_CHANGE } from '../trace/disk-event.ts';
 import type { RareEvent } from '../trace/event.ts';
 import { findServer } from '../trace/event.ts';
 import type { SocketEvent } from '../trace/socket-event.ts';
-import { cut, isText } from '../traffic/values.ts';
 import { hostNumber } from '../world/node-ids.ts';
 import type { SecretMasks } from '../world/simulation-options.ts';
 

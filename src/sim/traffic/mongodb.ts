@@ -1,4 +1,6 @@
 /** MongoDB's protocol, without compression. Source: its "Wire Protocol" and "Database Commands". */
+
+import { cut } from '../../base/lib/readable-text.ts';
 import {
   asDocument,
   type BsonDocument,
@@ -15,7 +17,6 @@ import type { Command, DataAccess, ErrorClass, ExchangeResult, Meaning } from '.
 import {
   createChangeResult,
   createErrorResult,
-  cut,
   MAX_ROWS,
   MAX_TEXT_LENGTH,
   MAX_VALUE_LENGTH,

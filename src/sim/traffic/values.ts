@@ -1,4 +1,5 @@
 /** Turns bytes into text for people, within limits. */
+import { cut, isText } from '../../base/lib/readable-text.ts';
 import { formatCount } from '../../base/lib/words.ts';
 import type { ErrorClass, ExchangeResult, ValueText } from './exchange.ts';
 
@@ -12,10 +13,6 @@ export const MAX_ROWS = 20;
 export const DAY_MS = 86_400_000;
 /** A character of UTF-8 has at most this many bytes. */
 const MAX_CHARACTER_BYTES = 4;
-
-export function cut(text: string, maxLength: number): string {
-  return text.length <= maxLength ? text : `${text.slice(0, maxLength).replace(/[\ud800-\udbff]$/, '')}…`;
-}
 
 /** Makes one line of limited length. */
 export function toLine(text: string): string {
@@ -40,11 +37,6 @@ export function decodeUtf8(bytes: string): string {
       return code <= 0x10_ffff ? String.fromCodePoint(code) : sequence;
     },
   );
-}
-
-/** Whether decoded bytes have no control characters but white space. */
-export function isText(text: string): boolean {
-  return !/[^\t\n\r\x20-\x7e\xa0-\uffff]/.test(text);
 }
 
 /** Formats bytes as text if they are text, and otherwise in hexadecimal. */

@@ -2,7 +2,7 @@
 
 import { catchError } from '../../base/lib/attempt.ts';
 import { quoteWord, splitCommand } from '../native/command-words.ts';
-import { findProgram } from '../native/environment.ts';
+import { findProgram } from '../native/find-program.ts';
 import { ProgramError } from '../native/program-error.ts';
 
 export const BUILD_COMMAND =

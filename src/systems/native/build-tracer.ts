@@ -6,7 +6,7 @@ import { machine } from 'node:os';
 import { join } from 'node:path';
 import { findCacheFolder } from '../../base/os/cache-folder.ts';
 import { INSTALL_ROOT } from '../../base/os/home.ts';
-import { isExecutable } from './search-path.ts';
+import { isExecutable } from './find-program.ts';
 
 export type TracerLookup =
   | { readonly kind: 'found'; readonly path: string }

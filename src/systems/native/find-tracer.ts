@@ -4,8 +4,8 @@ import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { badInput } from '../../base/os/user-error.ts';
 import { buildTracer, type TracerLookup } from './build-tracer.ts';
+import { isExecutable } from './find-program.ts';
 import { describeUnsupportedPlatform } from './platform.ts';
-import { isExecutable } from './search-path.ts';
 
 /** `make` builds the tracers next to the compiled code, one for each processor, and the npm package ships them there. */
 const TRACER_PATH = fileURLToPath(new URL(`./tracers/${machine()}/pace`, import.meta.url));

@@ -8,7 +8,7 @@ import { basename, delimiter, join } from 'node:path';
 import { attempt } from '../../base/lib/attempt.ts';
 import { readStart } from '../../base/os/read-in-chunks.ts';
 import { quoteWord } from './command-words.ts';
-import { SHEBANG_BYTES, tryFindProgram } from './environment.ts';
+import { SHEBANG_BYTES, tryFindProgram } from './find-program.ts';
 import { getLauncher } from './launcher.ts';
 import type { ProgramPlan } from './program-plan.ts';
 

@@ -4,27 +4,16 @@
  * another program than it does for the user. A link would not do: Python and many scripts find their files by the
  * path that they were started with.
  */
-import {
-  accessSync,
-  constants,
-  existsSync,
-  mkdtempSync,
-  readdirSync,
-  realpathSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+
+import { mkdtempSync, writeFileSync } from 'node:fs';
 import { delimiter, isAbsolute, join } from 'node:path';
-import { attempt } from '../../base/lib/attempt.ts';
 import { quoteWord } from './command-words.ts';
+import { isExecutable, listNames, listSearchFolders, listSystemFolders } from './find-program.ts';
 import { getLauncher } from './launcher.ts';
 import { listPossiblePaths, type Project, toViewPath } from './project.ts';
 
 /** Where a program sees the folder of scripts. */
 export const SCRIPTS_MOUNT = '/run/bin';
-const SYSTEM_FOLDERS = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin', '/sbin', '/bin'];
-/** Debian installs the PostgreSQL servers outside PATH, in one subfolder per version. */
-const POSTGRESQL_ROOT = '/usr/lib/postgresql';
 
 export interface SearchPath {
   /** The value of PATH in the view. */
@@ -35,15 +24,10 @@ export interface SearchPath {
   readonly usedFolders: readonly string[];
 }
 
-/** Returns the folders of the user's PATH and then those of the system, without links. */
-export function listSearchFolders(): readonly string[] {
-  return normalize([...(process.env['PATH'] ?? '').split(delimiter), ...listSystemFolders()]);
-}
-
 /** Returns the PATH for a command line. It keeps the folders of the programs that the line names. */
 export function createSearchPath(words: readonly string[], project: Project): SearchPath {
   const userFolders = listSearchFolders();
-  const systemFolders = normalize(listSystemFolders());
+  const systemFolders = listSystemFolders();
   const names = listPossiblePaths(words).filter((word) => !word.includes('/'));
   const named = new Set(names.map((name) => findFolder(name, userFolders)));
   const keptFolders = userFolders.filter(
@@ -64,33 +48,6 @@ export function createSearchPath(words: readonly string[], project: Project): Se
   return { text, scriptsFolder, usedFolders: [...usedFolders] };
 }
 
-export function isExecutable(path: string): boolean {
-  // Most paths of a search are missing, and an exception costs a stack trace.
-  if (!existsSync(path)) return false;
-  try {
-    accessSync(path, constants.X_OK);
-    return statSync(path).isFile();
-  } catch {
-    return false;
-  }
-}
-
-function listSystemFolders(): readonly string[] {
-  const newest = listNames(POSTGRESQL_ROOT)
-    .toSorted((a, b) => Number(b) - Number(a))
-    .slice(0, 1);
-  return [...SYSTEM_FOLDERS, ...newest.map((version) => join(POSTGRESQL_ROOT, version, 'bin'))];
-}
-
-/** Resolves links, and drops folders that are missing or repeated. A relative one stays as it is. */
-function normalize(folders: readonly string[]): readonly string[] {
-  const resolve = (folder: string): readonly string[] => {
-    if (folder === '') return [];
-    return isAbsolute(folder) ? (attempt(() => [realpathSync.native(folder)]) ?? []) : [folder];
-  };
-  return [...new Set(folders.flatMap(resolve))];
-}
-
 function findFolder(name: string, folders: readonly string[]): string | undefined {
   return folders.find((folder) => isExecutable(join(folder, name)));
 }
@@ -101,8 +58,4 @@ function mapNames(folders: readonly string[]): ReadonlyMap<string, string> {
     .filter(isAbsolute)
     .flatMap((folder) => listNames(folder).map((name) => [name, folder] as const));
   return new Map(entries.toReversed());
-}
-
-function listNames(folder: string): readonly string[] {
-  return attempt(() => readdirSync(folder)) ?? [];
 }

@@ -2,7 +2,7 @@ import { existsSync, realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { CommandPlan } from '../../sim/scenario/services.ts';
 import { startCoverage } from './code-coverage/traced-coverage.ts';
-import { checkLineEnds, findProgram, serverEnvironment } from './environment.ts';
+import { checkLineEnds, findProgram } from './find-program.ts';
 import type { HostFolder } from './host-folder.ts';
 import { listLinkedPackages } from './linked-packages.ts';
 import type { ProgramLimits, ProgramPlan } from './program-plan.ts';
@@ -10,6 +10,7 @@ import { getDefaultLimits } from './program-plan.ts';
 import { listPossiblePaths, type Project, toMountedPath, toViewPath } from './project.ts';
 import { NODE_HOOK } from './runtime-hooks.ts';
 import { createSearchPath, SCRIPTS_MOUNT, type SearchPath } from './search-path.ts';
+import { serverEnvironment } from './server-environment.ts';
 import type { CommandOptions } from './server-program.ts';
 import { TracedProgram } from './traced-program.ts';
 

@@ -14,7 +14,8 @@ import { findProject } from './project.ts';
 import { ServerCommand } from './server-command.ts';
 import { ServerHost } from './server-host.ts';
 import type { CommandOptions, ServerOptions, ServerProgram } from './server-program.ts';
-import { areSnapshotsEnabled, HostSnapshots } from './snapshot/host-snapshots.ts';
+import { HostSnapshots } from './snapshot/host-snapshots.ts';
+import { areSnapshotsEnabled } from './snapshot/snapshot-switch.ts';
 
 /** Runs a service's command, such as a database server, on simulated hosts. Each host has its own folder. */
 export class ServerRunner {

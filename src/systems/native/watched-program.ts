@@ -16,11 +16,11 @@ import { attempt } from '../../base/lib/attempt.ts';
 import { sleepSync } from '../../base/os/wait-for-pipe.ts';
 import type { ProgramStep, SteppedProgram } from '../../sim/scenario/stepped-program.ts';
 import { quoteWord } from './command-words.ts';
-import { formatSignal } from './describe-end.ts';
 import { getLauncher, type Launcher } from './launcher.ts';
 import { withoutNodeTimer } from './node-timer.ts';
 import { ProcessWatch, waitsForTime } from './process-watch.ts';
 import type { ProgramPlan } from './program-plan.ts';
+import { formatSignal } from './signal-names.ts';
 
 /** The first step gets a longer timeout, since some languages compile the program at startup. */
 const FIRST_STEP_TIMEOUT_FACTOR = 3;

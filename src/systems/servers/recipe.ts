@@ -2,7 +2,7 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { badInput } from '../../base/os/user-error.ts';
 import type { DatabasePlan } from '../../sim/scenario/services.ts';
-import { tryFindProgram } from '../native/environment.ts';
+import { tryFindProgram } from '../native/find-program.ts';
 
 /** How to prepare and start one server. All paths are relative to the host's folder. */
 export interface Recipe {

@@ -6,7 +6,7 @@ import { basename, dirname, join, relative, resolve } from 'node:path';
 import { attempt } from '../../../base/lib/attempt.ts';
 import { listCommands } from '../../../sim/scenario/actions.ts';
 import type { ProcessPlan } from '../../../sim/scenario/services.ts';
-import { tryFindProgram } from '../../../systems/native/environment.ts';
+import { tryFindProgram } from '../../../systems/native/find-program.ts';
 import { isWithin } from '../../../systems/native/project.ts';
 import { listProtocolSources } from '../../../systems/protocol/load/bundle.ts';
 import { listServiceSources } from '../../../systems/services/load/load.ts';

@@ -4,11 +4,11 @@
  */
 
 import { lowerBound } from '../../../base/lib/lower-bound.ts';
+import { cut } from '../../../base/lib/readable-text.ts';
 import { joinWithAnd } from '../../../base/lib/words.ts';
 import { addToList, findMax, groupBy } from '../../../check/collections.ts';
 import type { DataAccess } from '../../../sim/traffic/exchange.ts';
 import { overlap } from '../../../sim/traffic/exchange.ts';
-import { cut } from '../../../sim/traffic/values.ts';
 import {
   type CommittedWrite,
   hasSucceeded,

@@ -1,5 +1,7 @@
 /** Words the steps of a story of services for the terminal, and folds repeats. */
-import { cut, toLine } from '../../../sim/traffic/values.ts';
+
+import { cut } from '../../../base/lib/readable-text.ts';
+import { toLine } from '../../../sim/traffic/values.ts';
 import type {
   ConnectionChange,
   Moment,

@@ -1,10 +1,10 @@
 /** Reads the lines of the user's source that a page shows beside a statement or a failure. */
 import { accessSync, constants, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
+import { cut } from '../../../base/lib/readable-text.ts';
 import { isSystemError } from '../../../base/os/system-error.ts';
 import { getOrAdd, groupBy } from '../../../check/collections.ts';
 import { nameServiceHosts, type ProcessPlan, type ServiceHost } from '../../../sim/scenario/services.ts';
-import { cut } from '../../../sim/traffic/values.ts';
 import { findProject, isWithin } from '../../../systems/native/project.ts';
 import type { RunTraffic } from '../../explain/traffic/run-traffic.ts';
 import type { SourceExcerpt } from '../recording/services/services-run.ts';

@@ -1,5 +1,5 @@
+import { cut } from '../../../base/lib/readable-text.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
-import { cut } from '../../../sim/traffic/values.ts';
 import type { TrafficStory } from '../../explain/traffic/traffic-story.ts';
 import type { Paint } from './paint.ts';
 

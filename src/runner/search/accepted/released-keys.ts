@@ -58,3 +58,10 @@ function removeSignalNames(text: string): string {
 function formatRow({ checker, witness, verdict }: JudgedRow): string {
   return `${checker}: ${witness?.kind ?? verdict}`;
 }
+
+const LEGACY_ID = /^(?:\d+|(?=.*\d).{8,})$/s;
+
+/** Returns a text with its route as 0.4.0 has named it, which took the digits of an escape for those of an ID. */
+export function toLegacyRoute(text: string): string {
+  return text.replace(/(?<=\/)(?=[^/ #]*%)[^/ #]+/g, (segment) => (LEGACY_ID.test(segment) ? '?' : segment));
+}

@@ -3,10 +3,10 @@
  * message is a task. The worker replies to one message before it gets the next.
  */
 
+import { redirectNotes } from '../../../base/os/notes.ts';
 import type { UserError } from '../../../base/os/user-error.ts';
 import { type CodeFacts, takeCodeNews } from '../../../systems/native/code-coverage/collector.ts';
 import { toShortage } from '../../../systems/native/shortage.ts';
-import { redirectNotes } from '../../../systems/native/snapshot/host-snapshots.ts';
 import { getErrorStatus, isUserError } from '../../open/internal-error.ts';
 
 /** Does one task at a time. Tasks, results and progress are plain data. */

@@ -2,7 +2,7 @@
 import { maskKey, toLegacyKey } from '../../../base/os/secrets.ts';
 import { getOrAddNumber, groupBy } from '../../../check/collections.ts';
 import { isRefused } from '../../../check/races/observation.ts';
-import { toLegacyRoute } from '../../../sim/traffic/http.ts';
+import { toLegacyRoute } from '../accepted/released-keys.ts';
 import type { SurveyedRequest } from './play/survey.ts';
 import type { Profile } from './profile.ts';
 

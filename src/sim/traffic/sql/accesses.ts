@@ -3,8 +3,10 @@
  * schema: what views, triggers, functions and cascades touch is not seen. A condition that it does not
  * understand is left out, which only widens an access.
  */
+
+import { cut } from '../../../base/lib/readable-text.ts';
 import type { DataAccess, ValueText } from '../exchange.ts';
-import { cut, MAX_ROWS, MAX_VALUE_LENGTH } from '../values.ts';
+import { MAX_ROWS, MAX_VALUE_LENGTH } from '../values.ts';
 import { getWord, isSymbol, type SqlNode, splitAt } from './tokens.ts';
 
 type Nodes = readonly SqlNode[];

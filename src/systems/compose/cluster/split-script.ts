@@ -3,7 +3,7 @@
 import { posix } from 'node:path';
 import { attempt } from '../../../base/lib/attempt.ts';
 import { quoteWord, splitCommand } from '../../native/command-words.ts';
-import { tryFindProgram } from '../../native/environment.ts';
+import { tryFindProgram } from '../../native/find-program.ts';
 import { isWithin } from '../../native/project.ts';
 import { type Application, createDraft, type Draft, toServiceName } from '../draft.ts';
 import type { Folder } from '../folder.ts';

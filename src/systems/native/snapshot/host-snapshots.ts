@@ -1,5 +1,7 @@
 /** Keeps the snapshots of this process within a bound on memory, and the folders that they roll back. */
+
 import { availableParallelism, totalmem } from 'node:os';
+import { reportNote } from '../../../base/os/notes.ts';
 import type { HostFolder } from '../host-folder.ts';
 import type { InodeIds } from '../inode-ids.ts';
 import type { TracedProgram } from '../traced-program.ts';
@@ -34,30 +36,6 @@ export const users = new Set<{
   readonly base: Snapshot | undefined;
   readonly folder: HostFolder | undefined;
 }>();
-
-let areSuspended = false;
-export let reportNote = (text: string): void => void process.stderr.write(text);
-
-/** Sends the notes of this process to `report`, in place of its standard error. */
-export function redirectNotes(report: (text: string) => void): void {
-  reportNote = report;
-}
-
-/** The flag `--no-snapshot` sets this variable, so that worker processes follow it. */
-export function areSnapshotsEnabled(): boolean {
-  return !areSuspended && process.env['ORRERY_SNAPSHOT'] !== 'off';
-}
-
-/** Makes the runs within `work` start their programs anew. Existing snapshots stay. */
-export function withoutSnapshots<Result>(work: () => Result): Result {
-  const wereSuspended = areSuspended;
-  areSuspended = true;
-  try {
-    return work();
-  } finally {
-    areSuspended = wereSuspended;
-  }
-}
 
 /** By default, half of the machine's memory is shared among one process for each core. */
 function getMemoryLimit(): number {

@@ -1,5 +1,5 @@
+import { reportNote } from '../../../base/os/notes.ts';
 import { maskText } from '../../../base/os/secrets.ts';
-import { reportNote } from '../../native/snapshot/host-snapshots.ts';
 import type { NoteProgress } from '../services-code.ts';
 
 /** The intervals between its lines grow. */

@@ -1,5 +1,6 @@
 import test from 'ava';
-import { HostSnapshots, redirectNotes } from '../../../../src/systems/native/snapshot/host-snapshots.ts';
+import { redirectNotes } from '../../../../src/base/os/notes.ts';
+import { HostSnapshots } from '../../../../src/systems/native/snapshot/host-snapshots.ts';
 import { Replay } from '../../../../src/systems/native/snapshot/replay.ts';
 
 test.serial('a host that diverges when it is to be saved is reported, and leaves no snapshot', (t) => {

@@ -1,12 +1,13 @@
 /** Turns a run whose steps are done into an observation. */
 
 import { findLastError } from '../../../../base/lib/error-cause.ts';
+import { cut } from '../../../../base/lib/readable-text.ts';
 import type { Footprint, TableChange } from '../../../../base/model/stored-data.ts';
 import { groupBy } from '../../../../check/collections.ts';
 import type { Damage, Observation, Response, Statement } from '../../../../check/races/observation.ts';
 import { nameServiceHosts, runsApplication } from '../../../../sim/scenario/services.ts';
 import { isOnFile } from '../../../../sim/traffic/files.ts';
-import { cut, toLine } from '../../../../sim/traffic/values.ts';
+import { toLine } from '../../../../sim/traffic/values.ts';
 import { hasSucceeded, indexTransactionEnds, isAcceptedChange } from '../../../explain/traffic/effects.ts';
 import type { FlowRequest } from './flow.ts';
 import { type FlowRun, hasEnded } from './flow-run.ts';

@@ -2,7 +2,7 @@
 import { maskKey, maskText, removeKeyTag } from '../../../../base/os/secrets.ts';
 import { groupBy } from '../../../../check/collections.ts';
 import { listMasked, mergeNoise } from '../../../../check/races/noise.ts';
-import { toLegacyRoute } from '../../../../sim/traffic/http.ts';
+import { toLegacyRoute } from '../../accepted/released-keys.ts';
 import type { RaceFinding } from '../finding.ts';
 import type { KnownRequest } from '../operations.ts';
 import type { Survey } from '../play/survey.ts';

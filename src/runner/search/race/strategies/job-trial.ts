@@ -1,4 +1,6 @@
 /** What the strategies for jobs share. The first actor is a request, and stands for the job that follows it. */
+
+import { cut } from '../../../../base/lib/readable-text.ts';
 import type { Observation, Statement } from '../../../../check/races/observation.ts';
 import {
   inTurn,
@@ -7,7 +9,6 @@ import {
   type RaceStep,
   withSteps,
 } from '../../../../sim/scenario/race-schedule.ts';
-import { cut } from '../../../../sim/traffic/values.ts';
 import { isEffective, type Job, listJobs, watchJobs } from '../jobs.ts';
 import type { KnownRequest } from '../operations.ts';
 import { requireNamed } from '../play/steps.ts';

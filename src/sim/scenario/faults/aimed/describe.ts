@@ -1,4 +1,4 @@
-import { cut } from '../../../traffic/values.ts';
+import { cut } from '../../../../base/lib/readable-text.ts';
 import type { Aim, AimedFault, Effect, Position } from './aimed-fault.ts';
 
 type NameHost = (host: number) => string;
