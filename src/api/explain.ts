@@ -3,12 +3,13 @@
 import { formatCount } from '../base/lib/words.ts';
 import { chooseRowToExplain, type Recording } from '../runner/explain/recording.ts';
 import type { StoryLine } from '../runner/explain/steps/line.ts';
-import { explainFailure, type Story } from '../runner/explain/story.ts';
+import { explainFailure } from '../runner/explain/story.ts';
 import { PLAIN } from '../runner/report/terminal/paint.ts';
 import { formatSteps, wrapText } from '../runner/report/terminal/story.ts';
 import { formatTrafficStory } from '../runner/report/terminal/traffic-story.ts';
 import { createWording } from '../runner/run/create-wording.ts';
 import type { JudgedRow } from '../runner/run/judge.ts';
+import type { ServicesStory } from '../runner/services/tell-services.ts';
 import { CHECKER_NAMES } from '../sim/scenario/expectation.ts';
 import type { TraceEvent } from '../sim/trace/event.ts';
 import type { Check, RunResult } from './result.ts';
@@ -56,7 +57,7 @@ function formatFailure(recording: Recording, maxLines: number): readonly string[
   const check = chooseRowToExplain(recording.judged);
   // `met`: the scenario expects this verdict, so there is nothing to explain.
   if (check?.witness === undefined || check.met) return [];
-  const story = explainFailure(recording, check, check.witness);
+  const story: ServicesStory = explainFailure(recording, check, check.witness);
   if (story.traffic !== undefined) return formatTrafficStory(story.traffic, PLAIN);
   const heading = [
     '',
@@ -88,7 +89,7 @@ export function formatFailureEvents(
  */
 function formatAbridgedStory(
   { events, scenario }: Recording,
-  { lines: steps, traffic }: Story,
+  { lines: steps, traffic }: ServicesStory,
   proof: readonly TraceEvent[],
   maxLines: number,
 ): readonly string[] {

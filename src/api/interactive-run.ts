@@ -1,7 +1,7 @@
 import { runInMacrotask } from '../base/os/run-in-macrotask.ts';
 import { badInput, badUsage } from '../base/os/user-error.ts';
 import { simulate } from '../runner/run/simulate.ts';
-import { closeSimulation, endSimulation, openSimulation } from '../runner/run/simulation.ts';
+import { closeSimulation, openSimulation } from '../runner/run/simulation.ts';
 import { createRecorder } from '../runner/run/trace.ts';
 import type { Act, Action } from '../sim/scenario/act.ts';
 import { namesOnly, withReruns } from '../sim/scenario/expand/services.ts';
@@ -204,7 +204,7 @@ export class InteractiveRun {
         supervisor.hasFoundHang ||
         !supervisor.needsOvertime(this.#pendingConditions.length > 0),
     );
-    endSimulation(this.#simulation);
+    this.#simulation.end();
     this.#dropFulfilledConditions();
     const [unfulfilled] = this.#pendingConditions;
     if (unfulfilled !== undefined) throw unfulfilled.error;

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { runInMacrotask } from '../../src/base/os/run-in-macrotask.ts';
-import { loadTestcase } from '../../src/runner/open/load.ts';
 import { runAndJudge } from '../../src/runner/run/judge-run.ts';
+import { loadTestcase } from '../../src/runner/services/load.ts';
 import { WatchedConnection } from '../../src/systems/services/monitor/watched-connection.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import { type Figure, millisOf } from './measure.ts';

@@ -1,8 +1,8 @@
 import { readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
-import { loadTestcase } from '../../src/runner/open/load.ts';
 import { dropSnapshots } from '../../src/runner/run/snapshots.ts';
+import { loadTestcase } from '../../src/runner/services/load.ts';
 import { temporaryFolder } from '../cli/application.ts';
 import { needs, TRACER } from '../needs.ts';
 import { runFirstOfRow } from '../runner/search/grade/run-row.ts';

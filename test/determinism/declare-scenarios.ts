@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import test from 'ava';
 import { runInMacrotask } from '../../src/base/os/run-in-macrotask.ts';
 import { findTestcases } from '../../src/runner/open/find.ts';
-import { loadTestcase } from '../../src/runner/open/load.ts';
 import { testcaseName } from '../../src/runner/open/testcase-name.ts';
 import { judgeRun } from '../../src/runner/run/judge-run.ts';
+import { loadTestcase } from '../../src/runner/services/load.ts';
 import { type Need, needs, TRACER } from '../needs.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 

@@ -10,14 +10,10 @@ import { collectEvidence } from '../../runner/explain/trail/evidence.ts';
 import type { Crash } from '../../runner/explain/trail/file-calls.ts';
 import { tellFileCalls } from '../../runner/explain/trail/tell-file-calls.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
-import {
-  formatEvidence,
-  formatFileCalls,
-  formatSteps,
-  wrapText,
-} from '../../runner/report/terminal/story.ts';
+import { formatSteps, wrapText } from '../../runner/report/terminal/story.ts';
 import { createWording } from '../../runner/run/create-wording.ts';
 import type { JudgedRow } from '../../runner/run/judge.ts';
+import { formatEvidence, formatFileCalls } from '../../runner/services/format-story.ts';
 import { cutRun, findSuspectTick, showsSymptom, toSymptom } from '../../runner/shrink/reruns/cut-run.ts';
 import { beginReruns, tellReruns } from '../../runner/shrink/reruns/tell-reruns.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';

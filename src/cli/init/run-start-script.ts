@@ -1,7 +1,7 @@
 import { isUserError } from '../../runner/open/internal-error.ts';
-import { prepareTestcase } from '../../runner/open/load.ts';
 import { simulate } from '../../runner/run/simulate.ts';
 import { dropSnapshots } from '../../runner/run/snapshots.ts';
+import { prepareTestcase } from '../../runner/services/load.ts';
 import type { ClusterScript, SplitCluster } from '../../systems/compose/entry.ts';
 import { TracerError } from '../../systems/sandbox/tracer-error.ts';
 

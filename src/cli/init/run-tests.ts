@@ -1,5 +1,5 @@
 /** Runs a project's own tests as the client of a draft, within a budget of real time. */
-import { prepareTestcase } from '../../runner/open/load.ts';
+
 import { dropSnapshots } from '../../runner/run/snapshots.ts';
 import {
   type FlowRequest,
@@ -9,6 +9,7 @@ import {
   UntestableError,
 } from '../../runner/search/race/play/flow.ts';
 import { Session } from '../../runner/search/race/play/session.ts';
+import { prepareTestcase } from '../../runner/services/load.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 
 /** `race` runs its flow many times, so a slower suite would be of little use. */

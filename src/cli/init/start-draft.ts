@@ -1,9 +1,9 @@
 import { catchError } from '../../base/lib/attempt.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { isUserError } from '../../runner/open/internal-error.ts';
-import { prepareTestcase } from '../../runner/open/load.ts';
 import { judge } from '../../runner/run/judge.ts';
 import { simulate } from '../../runner/run/simulate.ts';
+import { prepareTestcase } from '../../runner/services/load.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import type { AnyNote } from '../../sim/trace/kinds.ts';

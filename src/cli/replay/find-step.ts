@@ -6,6 +6,7 @@ import type { Stop, StoryLine } from '../../runner/explain/steps/line.ts';
 import { explainFailure, type Story } from '../../runner/explain/story.ts';
 import { formatRunCommand } from '../../runner/open/run-command.ts';
 import { listChosenRows } from '../../runner/search/accepted/choose-failure.ts';
+import type { ServicesStory } from '../../runner/services/tell-services.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 
 /** Returns the command that saves a host at the most decisive step, if the story has one. */
@@ -27,7 +28,7 @@ export function findStep(scenario: Scenario, number: number, checker: string | u
   const recording = recordRun(scenario);
   const rows = checker === undefined ? recording.judged.rows : listChosenRows(recording, checker);
   const row = chooseRowToExplain({ ...recording.judged, rows });
-  const story = row?.witness && explainFailure(recording, row, row.witness);
+  const story: ServicesStory | undefined = row?.witness && explainFailure(recording, row, row.witness);
   if (story === undefined || story.traffic !== undefined)
     throw badUsage(
       `this run has no failure${checker ? ` of ${checker}` : ''} with numbered steps; give a time with --until`,

@@ -17,8 +17,9 @@ import type { Wording } from '../../sim/trace/format/wording.ts';
 import type { ListeningProcess, SocketEvent, SocketObserver } from '../../sim/trace/socket-event.ts';
 import { createPattern } from '../../sim/traffic/value-pattern.ts';
 import type { NoteProgress } from '../../systems/services/services-code.ts';
+import type { WatchedRun } from '../explain/explainer.ts';
 import { DiskRecorder } from '../explain/trail/disk-recorder.ts';
-import type { Place, Sighting, WatchedRun } from '../explain/trail/sighting.ts';
+import type { Place, Sighting } from '../explain/trail/sighting.ts';
 import { followValue } from '../explain/trail/trail.ts';
 import { PeerTraffic } from './peer-traffic.ts';
 

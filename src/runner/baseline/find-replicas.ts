@@ -4,7 +4,8 @@ import { groupBy } from '../../check/collections.ts';
 import type { RecoveredRun } from '../../check/recovery/checkers.ts';
 import type { Baseline } from '../../sim/scenario/baseline.ts';
 import { listServerHosts } from '../../sim/scenario/scenario.ts';
-import type { Sighting, WatchedRun } from '../explain/trail/sighting.ts';
+import type { WatchedRun } from '../explain/explainer.ts';
+import type { Sighting } from '../explain/trail/sighting.ts';
 import { followValue } from '../explain/trail/trail.ts';
 
 const FOLLOWED_KEYS = 6;

@@ -11,8 +11,9 @@ import {
 import { listServerHosts } from '../../sim/scenario/scenario.ts';
 import { findServer } from '../../sim/trace/event.ts';
 import { createPattern } from '../../sim/traffic/value-pattern.ts';
+import type { WatchedRun } from '../explain/explainer.ts';
 import { followMessages } from '../explain/trail/follow-messages.ts';
-import type { Sighting, WatchedRun } from '../explain/trail/sighting.ts';
+import type { Sighting } from '../explain/trail/sighting.ts';
 import { followWrite } from '../explain/trail/trail.ts';
 import { groupStates } from '../run/recovery/judge-states.ts';
 

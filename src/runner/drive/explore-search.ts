@@ -15,6 +15,7 @@ import { exploreRounds } from '../search/explore/rounds/explore-rounds.ts';
 import type { ExploreFinding, FaultExploration } from '../search/explore/search.ts';
 import type { Trial } from '../search/explore/trial.ts';
 import { ExploreFiles } from './explore-files.ts';
+import { createExploreExecutor } from './explore-tasks.ts';
 import { formatJson, ResultFiles } from './result-files.ts';
 import { saveCoverage } from './save-coverage.ts';
 import type { SearchSettings } from './settings.ts';
@@ -72,7 +73,7 @@ export async function searchFaults(
       ? exploreRounds(options, roundLimits, near)
       : exploreFaults(options, near && listNearTrials(near, testcase.build(seed)));
   const budget = new Budget(search.timeLimitMs, signal);
-  const workers = createWorkers('explore', testcase, seed, search);
+  const workers = createWorkers('explore', createExploreExecutor, testcase, seed, search);
   const withWorker = shareWorkers(workers);
   const findings: ExploreFinding[] = [];
   const shrinkings = new Map<Trial, Promise<void>>();

@@ -13,9 +13,10 @@ import type { Testcase } from '../open/testcase.ts';
 import type { SavedFinding } from '../report/html/race-page.ts';
 import { describeServicesRun } from '../report/pages/describe-services-run.ts';
 import { findSourceFile } from '../report/pages/source-excerpts.ts';
-import { REPORT_FILE, writeReport } from '../report/pages/write-report.ts';
+import { REPORT_FILE } from '../report/pages/write-report.ts';
 import type { RaceFinding, TrialRecord } from '../search/race/finding.ts';
 import { narrowScenario, toFileName, toRecording } from '../search/race/finding-scenario.ts';
+import { writeServicesReport } from '../services/write-services-report.ts';
 import { OUT_ADVICE } from './result-files.ts';
 
 const INDEX_FILE = 'index.html';
@@ -69,7 +70,7 @@ export class FindingFiles {
     const recording = toRecording(this.#scenario, finding, record);
     const name = this.#getName(finding);
     const testcase = { name, file: this.#getScenarioPath(finding) };
-    writeReport(join(this.#folder, name), {
+    writeServicesReport(join(this.#folder, name), {
       testcase,
       command: this.#getCommand(finding),
       playCommand: formatRunCommand(testcase, this.#scenario.seed, 'play'),

@@ -27,7 +27,7 @@ import type { GradingOptions } from '../search/grade/grader.ts';
 import type { Row } from '../search/grade/row.ts';
 import { LostWorkerError } from '../search/pool/worker-pool.ts';
 import { placeFindings, readFindings, saveFindings } from './grade-findings.ts';
-import { toGrader } from './grade-tasks.ts';
+import { createGradeExecutor, toGrader } from './grade-tasks.ts';
 import { createBaselineWorker, measureBaselines } from './measure-baselines.ts';
 import { readNearFinding } from './read-finding.ts';
 import { formatJson, OUT_ADVICE } from './result-files.ts';
@@ -151,6 +151,7 @@ async function gradeStore(
   const grade = async (settings: SearchSettings): Promise<void> => {
     const workers = createWorkers(
       'grade',
+      createGradeExecutor,
       testcase,
       firstSeed,
       { ...settings, signal: interruption },

@@ -8,6 +8,7 @@ import { pageParts } from '../report/pages/page-parts.ts';
 import { formatRaceJUnit } from '../report/race.ts';
 import { formatRaceProgress } from '../report/race-progress.ts';
 import { readKnownRoutes } from '../search/flow/flow-coverage.ts';
+import { createLocalExecutor } from '../search/race/executors.ts';
 import { DEFAULT_BUDGET_MS, findRaces, type RaceResult } from '../search/race/find-races.ts';
 import type { RaceFinding } from '../search/race/finding.ts';
 import type { RaceDepth } from '../search/race/strategies/strategy.ts';
@@ -62,7 +63,7 @@ export async function searchRaces(
     );
   saved?.removeOld();
   const result = await findRaces({
-    executors: createWorkers('race', testcase, seed, search),
+    executors: createWorkers('race', createLocalExecutor, testcase, seed, search),
     only: scenario.race ?? {},
     settings: scenario.raceSettings,
     budgetMs: search.timeLimitMs ?? DEFAULT_BUDGET_MS,

@@ -7,13 +7,13 @@ import { getOrAdd } from '../../check/collections.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { withoutSnapshots } from '../../systems/native/snapshot/snapshot-switch.ts';
 import { isUserError } from '../open/internal-error.ts';
-import { prepareTestcase } from '../open/load.ts';
 import type { TestcaseText } from '../open/testcase.ts';
 import { toSchedule, withRoundsPlan } from '../search/explore/rounds/plan.ts';
 import { isChosenRow } from '../search/grade/choose-rows.ts';
 import { diagnose } from '../search/grade/diagnose.ts';
 import type { EarlierCause, SavedRun } from '../search/grade/earlier-cause.ts';
 import { runGraded } from '../search/grade/graded-run.ts';
+import { prepareTestcase } from '../services/load.ts';
 import { readNearFinding, readScenario } from './read-finding.ts';
 
 export interface SavedRunTask {

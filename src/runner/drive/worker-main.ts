@@ -9,18 +9,23 @@ import { badUsage } from '../../base/os/user-error.ts';
 import type { Baseline } from '../../sim/scenario/baseline.ts';
 import { takeCodeNews } from '../../systems/native/code-coverage/collector.ts';
 import { withoutSnapshots } from '../../systems/native/snapshot/snapshot-switch.ts';
-import { prepareTestcase } from '../open/load.ts';
 import { MEASURE_VARIABLE } from '../open/measured-testcase.ts';
 import { loadStore } from '../open/stores.ts';
 import type { Testcase, TestcaseText } from '../open/testcase.ts';
 import { serveTasks, type TaskHandler } from '../search/pool/serve-tasks.ts';
+import { createLocalExecutor } from '../search/race/executors.ts';
 import type { SweepJob } from '../search/sweep/batch-feeder.ts';
 import { createBatchRunner } from '../search/sweep/run-batch.ts';
 import { createSeedRunner } from '../search/sweep/seed-runner.ts';
-import { runShrinkTask } from '../search/sweep/shrink-seed.ts';
+import { runShrinkTask, type ShrinkTask } from '../search/sweep/shrink-seed.ts';
+import { prepareTestcase } from '../services/load.ts';
+import { createExploreExecutor } from './explore-tasks.ts';
+import { createGradeExecutor } from './grade-tasks.ts';
 import type { BaselineJob } from './measure-baselines.ts';
 import { playSavedRun, type SavedRunTask } from './saved-runs.ts';
-import { EXECUTORS, type TrialJob } from './task-workers.ts';
+import type { TrialJob } from './task-workers.ts';
+
+const EXECUTORS = { race: createLocalExecutor, explore: createExploreExecutor, grade: createGradeExecutor };
 
 /** Main function of a process spawned by a search or by `worker`: serves requests until its parent is gone. */
 export async function runSweepWorker(): Promise<never> {
@@ -50,7 +55,7 @@ function prepareJob(job: BaselineJob | SweepJob | TrialJob | { readonly search: 
       run: (task: TestcaseText | SavedRunTask) =>
         'finding' in task ? runInMacrotask(() => playSavedRun(task)) : measure(task, job),
     };
-  if (job.search === 'shrink') return { run: runShrinkTask };
+  if (job.search === 'shrink') return { run: (task: ShrinkTask) => runShrinkTask(task, prepareTestcase) };
   if (job.search === 'sweep') {
     const testcases = job.testcases.map((text) => measured.get(text.file) ?? prepareTestcase(text));
     return createBatchRunner(createSeedRunner(testcases, job));

@@ -7,26 +7,21 @@ import { APPLICATION_FILE, WORKER_FLAGS } from '../../base/os/home.ts';
 import { isInMacrotask } from '../../base/os/run-in-macrotask.ts';
 import { maskSecrets } from '../../base/os/secrets.ts';
 import { badInput, UserError } from '../../base/os/user-error.ts';
-import type { RoundChoice } from '../../sim/nemesis/plan/expand.ts';
 import type { Baseline } from '../../sim/scenario/baseline.ts';
 import type { BaselineNeeds } from '../../sim/scenario/expand/baseline.ts';
 import { findPlace } from '../../sim/scenario/file/positions.ts';
 import { readYaml } from '../../sim/scenario/file/yaml-text.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { type CodeFacts, mergeCodeFacts } from '../../systems/native/code-coverage/collector.ts';
 import { createProgressNotes } from '../../systems/services/load/progress-notes.ts';
 import { BASELINE_SEED, measureBaseline } from '../baseline/measure-baseline.ts';
 import { runsServices } from '../run/scenario-kind.ts';
+import type { UnmeasuredTestcase } from './load.ts';
 import { rescueLogs } from './rescue-logs.ts';
 import type { Testcase, TestcaseText } from './testcase.ts';
 
 /** Tells a worker process to read a testcase from its standard input, and to print its baseline. */
 export const MEASURE_VARIABLE = 'ORRERY_MEASURE_BASELINE';
 const SLOW_BASELINE_MS = 20_000;
-
-type UnmeasuredTestcase = Omit<Testcase, 'build'> & {
-  readonly build: (seed: number, baseline?: Baseline, choice?: RoundChoice) => Scenario;
-};
 
 export function withMeasurement(testcase: UnmeasuredTestcase, needs: BaselineNeeds): Testcase {
   const { source } = testcase;

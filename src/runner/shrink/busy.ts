@@ -1,10 +1,8 @@
 /** Shrinking passes for bursts, stalled threads and withheld values. */
 
 import { type Act, isBusyAct } from '../../sim/scenario/act.ts';
-import { hasSharedSetUp, type Scenario } from '../../sim/scenario/scenario.ts';
-import { watchRun } from '../explain/observe-run.ts';
-import { endsSetUp } from '../explain/steps/describe-fault.ts';
-import { listDelays, rankDelays } from '../explain/trail/delays.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { findExplainer } from '../explain/explainer.ts';
 import { sortActs } from './act-groups.ts';
 import type { ShrinkSearch } from './search.ts';
 
@@ -32,18 +30,16 @@ export function isolateStall(search: ShrinkSearch): void {
   const { best, failure } = search;
   const { number } = best.acts.find((act) => act.kind === 'preempt' && act.ticks > 0 && !act.times) ?? {};
   if (number === undefined || search.isOutOfBudget) return;
-  const run = watchRun(best, (event) => event.kind === 'noted' && event.note.kind !== 'said');
-  const origin = hasSharedSetUp(best) ? (run.events.find(endsSetUp)?.tick ?? 0) : 0;
-  const suspects = rankDelays(listDelays(run), failure?.row?.witness?.events ?? run.events.slice(-1))
-    .filter((delay) => delay.kind === 'preempted')
+  const stalls = findExplainer(best)?.rankStalls(best, failure?.row?.witness?.events) ?? [];
+  const suspects = stalls
     .filter(({ place }, index, all) => all.findIndex((other) => other.place === place) === index)
     .slice(0, SUSPECTED_PLACES);
   const others = best.acts.filter(({ kind }) => kind !== 'preempt');
   for (let attempt = 0; attempt < TRIES_PER_PLACE; attempt += 1)
     for (const { tick, host, ms: ticks, place } of suspects) {
       const hosts = { kind: 'numbers', numbers: [host] } as const;
-      const at = Math.max(0, tick - origin - LEAD_TICKS * (1 + attempt));
-      const until = Math.min(tick - origin + 100 * LEAD_TICKS, (best.heal?.at ?? best.endTick) - 1);
+      const at = Math.max(0, tick - LEAD_TICKS * (1 + attempt));
+      const until = Math.min(tick + 100 * LEAD_TICKS, (best.heal?.at ?? best.endTick) - 1);
       const acts = sortActs([
         ...(attempt % 2 === 0 ? moveBurst(others, at) : others),
         { kind: 'preempt', at, number, hosts, ticks, times: 2, place },

@@ -129,3 +129,6 @@ export function isLogMessage(path: string, start: string): boolean {
 export function isRuntimeFile(path: string): boolean {
   return /^\/?tmp\/hsperfdata_/.test(path);
 }
+
+/** A disk event, with the index of the latest event of the trace before it. */
+export type PlacedDiskEvent = DiskEvent & { readonly tick: number; readonly eventIndex: number };

@@ -71,3 +71,10 @@ export interface SocketObserver {
   /** A command asks before each step, and keeps the first watch that it gets. */
   readonly getFileWatch?: (host: number) => FileWatch | undefined;
 }
+
+/** A socket event, with the index of the latest event of the trace before it. */
+export type PlacedSocketEvent = SocketEvent & {
+  readonly eventIndex: number;
+  /** Set if the run that finds origins did not have this event. */
+  readonly isOriginLost?: true;
+};

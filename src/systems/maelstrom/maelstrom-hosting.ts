@@ -144,7 +144,7 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
   }
 
   /** Stops all programs. Called when the run is over, even after an error. */
-  end(): void {
+  close(): void {
     this.#runner.end();
   }
 

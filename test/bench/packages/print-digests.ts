@@ -1,9 +1,9 @@
 /** `print-digests.js FILE SEEDS`: a line for each run of a testcase, with its seed and digest. */
 
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
-import { loadTestcase } from '../../../src/runner/open/load.ts';
 import { playSimulation } from '../../../src/runner/run/simulation.ts';
 import { createRecorder } from '../../../src/runner/run/trace.ts';
+import { loadTestcase } from '../../../src/runner/services/load.ts';
 
 const [file = '', seeds] = process.argv.slice(2);
 const { build } = loadTestcase(file);

@@ -1,8 +1,8 @@
 /** `node --expose-gc heap.js FILE RUNS`: prints used heap and resident memory after a tenth of the runs, and after all. */
 
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
-import { loadTestcase } from '../../../src/runner/open/load.ts';
 import { simulate } from '../../../src/runner/run/simulate.ts';
+import { loadTestcase } from '../../../src/runner/services/load.ts';
 
 const [file = '', count] = process.argv.slice(2);
 const runs = Number(count);

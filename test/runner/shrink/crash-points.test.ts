@@ -5,7 +5,7 @@ import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
 import { cutFailedRun } from '../../../src/cli/explain/explain-cluster.ts';
 import { findFailures } from '../../../src/runner/explain/identity/failures.ts';
 import { recordRun } from '../../../src/runner/explain/recording.ts';
-import { loadTestcase } from '../../../src/runner/open/load.ts';
+import { loadTestcase } from '../../../src/runner/services/load.ts';
 import { findLastNeededFault } from '../../../src/runner/shrink/crash-points.ts';
 import { beginReruns, tellReruns } from '../../../src/runner/shrink/reruns/tell-reruns.ts';
 import { shrink } from '../../../src/runner/shrink/shrink.ts';

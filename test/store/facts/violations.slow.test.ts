@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import test from 'ava';
 import type { Key } from '../../../src/base/model/ids.ts';
-import { loadTestcase } from '../../../src/runner/open/load.ts';
 import { runTestcase } from '../../../src/runner/open/run-testcase.ts';
 import { runSeed } from '../../../src/runner/search/sweep/run-seed.ts';
+import { loadTestcase } from '../../../src/runner/services/load.ts';
 import { Stabilizer } from '../../../src/store/node/repair/stabilizer.ts';
 import { RecordStore } from '../../../src/store/node/replication/record-store.ts';
 import { Replica } from '../../../src/store/node/replication/replica.ts';

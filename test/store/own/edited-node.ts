@@ -2,9 +2,9 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import { locateTestcase } from '../../../src/runner/open/examples.ts';
-import { loadTestcase } from '../../../src/runner/open/load.ts';
 import { runTestcase } from '../../../src/runner/open/run-testcase.ts';
 import type { Variation } from '../../../src/runner/run/variation.ts';
+import { loadTestcase } from '../../../src/runner/services/load.ts';
 import { temporaryFolder, testcases } from '../../cli/application.ts';
 import { IS_SOAK } from '../../soak.ts';
 

@@ -1,8 +1,8 @@
 import { mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
-import { loadTestcase } from '../../../src/runner/open/load.ts';
 import { simulate } from '../../../src/runner/run/simulate.ts';
+import { loadTestcase } from '../../../src/runner/services/load.ts';
 import { buildSolution } from '../../../src/systems/course/build.ts';
 import { runInFramework } from '../../../src/systems/course/own-framework.ts';
 import { ORRERY_CACHE, temporaryFolder, testcases } from '../../cli/application.ts';

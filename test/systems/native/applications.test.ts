@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
-import { loadTestcase } from '../../../src/runner/open/load.ts';
 import { judgeRun } from '../../../src/runner/run/judge-run.ts';
+import { loadTestcase } from '../../../src/runner/services/load.ts';
 import { runProject, testTraced, writeProject } from '../services/run-project.ts';
 
 const APP = {

@@ -2,15 +2,12 @@
 import { mkdirSync, symlinkSync } from 'node:fs';
 import test, { type ExecutionContext } from 'ava';
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
-import {
-  describeTraffic,
-  type PlacedSocketEvent,
-} from '../../../src/runner/explain/traffic/describe-traffic.ts';
-import { loadTestcase } from '../../../src/runner/open/load.ts';
+import { describeTraffic } from '../../../src/runner/explain/traffic/describe-traffic.ts';
 import { simulate } from '../../../src/runner/run/simulate.ts';
 import { dropSnapshots } from '../../../src/runner/run/snapshots.ts';
+import { loadTestcase } from '../../../src/runner/services/load.ts';
 import type { TraceEvent } from '../../../src/sim/trace/event.ts';
-import type { SocketEvent } from '../../../src/sim/trace/socket-event.ts';
+import type { PlacedSocketEvent, SocketEvent } from '../../../src/sim/trace/socket-event.ts';
 import { chooseFrames } from '../../../src/systems/native/origins/choose-frames.ts';
 import { needs, TRACER } from '../../needs.ts';
 import { load, tell } from '../../runner/explain/traffic/tell.ts';

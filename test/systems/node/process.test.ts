@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'ava';
-import { loadTestcase } from '../../../src/runner/open/load.ts';
+import { loadTestcase } from '../../../src/runner/services/load.ts';
 import { runPrograms, runScenario } from './run-programs.ts';
 
 test('ticks, promises, immediates and timers come in the order of Node', async (t) => {

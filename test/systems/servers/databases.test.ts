@@ -5,7 +5,7 @@ import { promisify } from 'node:util';
 import { gzipSync } from 'node:zlib';
 import test from 'ava';
 import { APPLICATION_FILE } from '../../../src/base/os/home.ts';
-import { loadTestcase } from '../../../src/runner/open/load.ts';
+import { loadTestcase } from '../../../src/runner/services/load.ts';
 import { readInitFiles } from '../../../src/systems/servers/init-files.ts';
 import { findInstalled } from '../../../src/systems/servers/recipe.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';

@@ -1,8 +1,8 @@
 /** Runs each finding on a real database under its own seed or, with SOAK=1, it and its passing twin under 20 seeds. */
 import { join } from 'node:path';
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
-import { loadTestcase } from '../../../src/runner/open/load.ts';
 import { runAndJudge } from '../../../src/runner/run/judge-run.ts';
+import { loadTestcase } from '../../../src/runner/services/load.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 import { testWith } from './installed.ts';
 

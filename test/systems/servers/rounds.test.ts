@@ -3,10 +3,10 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
-import { prepareTestcase } from '../../../src/runner/open/load.ts';
 import { runAndJudge } from '../../../src/runner/run/judge-run.ts';
 import { addCoverage, type Coverage, listIdleActions } from '../../../src/runner/run/recovery/coverage.ts';
 import { dropSnapshots } from '../../../src/runner/run/snapshots.ts';
+import { prepareTestcase } from '../../../src/runner/services/load.ts';
 import { isTried } from '../../../src/sim/nemesis/tried-points.ts';
 import { runFirstOfRow } from '../../runner/search/grade/run-row.ts';
 import { IS_SOAK } from '../../soak.ts';

@@ -4,8 +4,8 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
-import { loadTestcase } from '../../../src/runner/open/load.ts';
 import { judgeRun } from '../../../src/runner/run/judge-run.ts';
+import { loadTestcase } from '../../../src/runner/services/load.ts';
 import { IS_SOAK } from '../../soak.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 

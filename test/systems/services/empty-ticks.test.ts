@@ -1,8 +1,8 @@
 /** A run passes its empty ticks at once, unless it may have to save a snapshot in any of them. */
 import test from 'ava';
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
-import { loadTestcase } from '../../../src/runner/open/load.ts';
 import { simulate } from '../../../src/runner/run/simulate.ts';
+import { loadTestcase } from '../../../src/runner/services/load.ts';
 import type { SimulationOptions } from '../../../src/sim/world/simulation-options.ts';
 import { writeProject } from './run-project.ts';
 

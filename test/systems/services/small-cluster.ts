@@ -1,8 +1,8 @@
 /** A small replicated store whose bugs are switched on by variables. It prints what it really does with each value. */
 import type { ExecutionContext } from 'ava';
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
-import { loadTestcase } from '../../../src/runner/open/load.ts';
 import { runAndJudge } from '../../../src/runner/run/judge-run.ts';
+import { loadTestcase } from '../../../src/runner/services/load.ts';
 import { writeProject } from './run-project.ts';
 
 /** db1 orders the writes, and the others fetch them. A connection carries one line of JSON in each direction. */

@@ -1,6 +1,6 @@
 import test from 'ava';
-import { loadTestcase } from '../../../src/runner/open/load.ts';
 import { formatScenario } from '../../../src/runner/open/parse/format-scenario.ts';
+import { loadTestcase } from '../../../src/runner/services/load.ts';
 import { runProject, writeProject } from './run-project.ts';
 
 const FILES = {

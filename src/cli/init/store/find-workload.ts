@@ -2,7 +2,7 @@
 
 import { must } from '../../../base/lib/assert.ts';
 import { catchError } from '../../../base/lib/attempt.ts';
-import { prepareTestcase } from '../../../runner/open/load.ts';
+import { prepareTestcase } from '../../../runner/services/load.ts';
 import type { HttpApi, HttpRoute } from '../../../sim/scenario/http-api.ts';
 import type { EqualServices } from '../../../systems/compose/equal-services.ts';
 import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';

@@ -10,12 +10,13 @@ import { isUserError } from '../../../runner/open/internal-error.ts';
 import { readScenarioFile } from '../../../runner/open/parse/scenario-file.ts';
 import { closeSimulation } from '../../../runner/run/simulation.ts';
 import { dropSnapshots } from '../../../runner/run/snapshots.ts';
+import { loadServicesSystem } from '../../../runner/services/load.ts';
 import { getKind } from '../../../sim/clients/responses/response-kind.ts';
 import type { LearnedResponses } from '../../../sim/scenario/baseline.ts';
 import { SERVICES_PLACEHOLDER } from '../../../sim/scenario/services.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
 import { TracerError } from '../../../systems/sandbox/tracer-error.ts';
-import { bundleServices, loadServices } from '../../../systems/services/load/load.ts';
+import { bundleServices } from '../../../systems/services/load/load.ts';
 import { WorkloadRequests } from '../../../systems/services/workload-requests.ts';
 import { addMissing } from '../scenario-text.ts';
 import { describeDeath } from './describe-death.ts';
@@ -86,7 +87,7 @@ function runTrial<Result extends object>(
   try {
     // Loading it as a testcase would measure the whole baseline.
     const { build, services = [] } = readScenarioFile(addMissing(text, ROUNDS), file);
-    const program = loadServices(bundleServices(file, services));
+    const program = loadServicesSystem(bundleServices(file, services));
     cluster = new GuessedCluster({ ...build(1), protocol: { file: SERVICES_PLACEHOLDER, program } });
     cluster.plan.timeoutTicks = TIMEOUT_MS;
     const events: RareEvent[] = [];

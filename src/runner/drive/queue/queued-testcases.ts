@@ -4,10 +4,10 @@ import { readTestcaseText } from '../../../base/os/read-text.ts';
 import { badInput, badUsage } from '../../../base/os/user-error.ts';
 import { isWithin } from '../../../systems/native/project.ts';
 import { isUserError } from '../../open/internal-error.ts';
-import { prepareTestcase } from '../../open/load.ts';
 import type { Testcase, TestcaseText } from '../../open/testcase.ts';
 import { runsServices } from '../../run/scenario-kind.ts';
 import type { QueuedTestcase } from '../../search/sweep/queue/sweep-registry.ts';
+import { prepareTestcase } from '../../services/load.ts';
 import { describeDifference, hashProject } from './project-files.ts';
 
 /** Leaves out all code, and the text of a scenario of services, which has their variables. */

@@ -2,17 +2,13 @@
 
 import { type InvariantError, must } from '../../../base/lib/assert.ts';
 import type { Played } from '../../../sim/nemesis/interpreter.ts';
-import { listTargetHosts, type Scenario } from '../../../sim/scenario/scenario.ts';
-import type { TraceEvent } from '../../../sim/trace/event.ts';
-import { readFaultChange } from '../../../sim/trace/fault-periods.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
 import { describeProcess, type FailureIdentity, formatFingerprint } from '../../run/failure-identity.ts';
 import type { JudgedRow } from '../../run/judge.ts';
 import { playRun, type RunVerdicts } from '../../run/judge-run.ts';
 import { runUntilFailure } from '../../run/run-until-failure.ts';
-import { watchRun } from '../observe-run.ts';
-import type { WatchedRun } from '../trail/sighting.ts';
-import { findKindOfLoss } from './kind-of-loss.ts';
+import { type Explainer, findExplainer, type WatchedRun } from '../explainer.ts';
 
 /** One way in which a run failed. */
 export interface Failure {
@@ -59,8 +55,8 @@ export function runToIdentify(
   likelyCheckers: readonly (string | undefined)[],
   onPlayed?: (played: Played) => void,
 ): RunVerdicts & { readonly watched: WatchedRun | undefined } {
-  const isWatched = likelyCheckers.some((checker) => needsTrail(scenario, checker));
-  const watched = isWatched ? watchRun(scenario, isOfTrail, { onPlayed }) : undefined;
+  const tracker = likelyCheckers.map((checker) => findTracker(scenario, checker)).find(Boolean);
+  const watched = tracker?.follow(scenario, onPlayed);
   const { outcome } = watched ?? playRun(scenario, { onPlayed });
   if (outcome instanceof Error) throw outcome;
   return { ...outcome, watched };
@@ -68,19 +64,19 @@ export function runToIdentify(
 
 /** Simulates the scenario again if the row has a lost write, since `identifyRow` must follow its value. */
 export function replayLoss(scenario: Scenario, { checker, witness }: JudgedRow): WatchedRun | undefined {
-  return witness && needsTrail(scenario, checker) ? watchRun(scenario, isOfTrail) : undefined;
+  return witness && findTracker(scenario, checker)?.follow(scenario);
 }
 
 export function identifyRow(scenario: Scenario, row: JudgedRow, watched: WatchedRun | undefined): Failure {
   const { checker, verdict, witness } = row;
   const kind = witness?.kind ?? verdict;
-  if (witness === undefined || !needsTrail(scenario, checker)) {
+  const tracker = findTracker(scenario, checker);
+  if (witness === undefined || tracker === undefined) {
     const { node, cause, previousCause } = witness ?? {};
     return createFailure({ checker, kind, ...describeProcess(scenario, node), cause, previousCause }, row);
   }
-  const [cause, releasedCause] = findKindOfLoss(must(watched, 'the run of a lost write'), witness);
-  const { service } = describeProcess(scenario, listTargetHosts(scenario)[0]);
-  return createFailure({ checker, kind, service, cause: [cause], releasedCause }, row);
+  const cause = tracker.findCause(must(watched, 'the run of a lost write'), witness);
+  return createFailure({ checker, kind, ...cause }, row);
 }
 
 export function identifyError(scenario: Scenario, error: InvariantError | CustomProtocolError): Failure {
@@ -103,11 +99,8 @@ function createFailure(identity: FailureIdentity, row?: JudgedRow): Failure {
   return { identity, fingerprint: formatFingerprint(identity), row };
 }
 
-function needsTrail({ workload }: Scenario, checker: string | undefined): boolean {
-  return checker === 'acknowledged-writes' && workload?.target !== undefined;
-}
-
-/** A log may exceed memory, and a trail needs only the ends of processes from it. */
-function isOfTrail(event: TraceEvent): boolean {
-  return event.kind !== 'noted' || readFaultChange(event)?.begins?.kind === 'stopped';
+/** Returns the system's explainer, if a failure of this checker needs a trail. */
+function findTracker(scenario: Scenario, checker: string | undefined): Explainer | undefined {
+  const explainer = findExplainer(scenario);
+  return explainer?.needsTrail(scenario, checker) ? explainer : undefined;
 }

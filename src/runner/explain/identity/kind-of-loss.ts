@@ -2,7 +2,8 @@ import type { TraceWitness } from '../../../check/trace/witness.ts';
 import { listTargetHosts } from '../../../sim/scenario/scenario.ts';
 import { listFaultPeriods } from '../../../sim/trace/fault-periods.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
-import type { Sighting, WatchedRun } from '../trail/sighting.ts';
+import type { WatchedRun } from '../explainer.ts';
+import type { Sighting } from '../trail/sighting.ts';
 import { findTrail, listHolders, locateAcknowledgement, type Trail } from '../trail/trail.ts';
 
 /** What has become of a lost write on the hosts that had it, with the text for the key of its failure. */

@@ -5,7 +5,7 @@ import { nameServiceHosts } from '../../../sim/scenario/services.ts';
 import type { TraceEvent } from '../../../sim/trace/event.ts';
 import type { AnyNote } from '../../../sim/trace/kinds.ts';
 import { findSignal, formatLogLine } from '../../../sim/trace/process-note.ts';
-import type { SocketEvent } from '../../../sim/trace/socket-event.ts';
+import type { PlacedSocketEvent } from '../../../sim/trace/socket-event.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import { endsSetUp } from '../steps/describe-fault.ts';
 import { formatFault } from '../steps/format-faults.ts';
@@ -15,13 +15,6 @@ import { addLockWaits } from './effects.ts';
 import { findFocus } from './focus.ts';
 import { addCauses, createLanes } from './lanes.ts';
 import type { FailureMark, FaultMark, LogLine, Moment, RunTraffic } from './run-traffic.ts';
-
-/** A socket event, with the index of the latest event of the trace before it. */
-export type PlacedSocketEvent = SocketEvent & {
-  readonly eventIndex: number;
-  /** Set if the run that finds origins did not have this event. */
-  readonly isOriginLost?: true;
-};
 
 /** What was recorded of a run of services. */
 export interface ObservedRun {

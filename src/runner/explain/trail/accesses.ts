@@ -2,7 +2,8 @@ import type { Access } from '../../../check/recovery/accesses.ts';
 import { TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { TraceEvent } from '../../../sim/trace/event.ts';
 import { listAccesses } from '../../run/recovery/judge-recovery.ts';
-import type { Place, WatchedRun } from './sighting.ts';
+import type { WatchedRun } from '../explainer.ts';
+import type { Place } from './sighting.ts';
 
 /** Returns what the clients of a recorded run have read and written, whatever the kind of its workload. */
 export function listRunAccesses({ events, scenario }: WatchedRun): readonly Access[] {

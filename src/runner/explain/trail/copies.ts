@@ -8,9 +8,10 @@ import { shows } from '../../../check/recovery/missed-write.ts';
 import { listServerHosts, listTargetHosts } from '../../../sim/scenario/scenario.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
 import { createWording } from '../../run/create-wording.ts';
+import type { WatchedRun } from '../explainer.ts';
 import { listRunAccesses } from './accesses.ts';
 import { isStop, listPeriods, type Period } from './periods.ts';
-import { type FileSighting, isRemoval, listLasting, type WatchedRun } from './sighting.ts';
+import { type FileSighting, isRemoval, listLasting } from './sighting.ts';
 import { listHolders, locateAcknowledgement, type Trail, withoutLeftovers } from './trail.ts';
 
 export interface HostCopy {

@@ -5,7 +5,8 @@ import type { TraceEvent } from '../../../sim/trace/event.ts';
 import type { DelayNote } from '../../../sim/trace/kinds.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import { createWording } from '../../run/create-wording.ts';
-import type { Place, WatchedRun } from './sighting.ts';
+import type { WatchedRun } from '../explainer.ts';
+import type { Place } from './sighting.ts';
 import type { RankedStep } from './tell-trail.ts';
 
 export type Delay = Place & DelayNote & { readonly host: number; readonly text: string };

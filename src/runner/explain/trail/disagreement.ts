@@ -5,9 +5,10 @@ import { findMissedWrite, shows } from '../../../check/recovery/missed-write.ts'
 import type { TraceWitness } from '../../../check/trace/witness.ts';
 import { listServerHosts } from '../../../sim/scenario/scenario.ts';
 import { findServer } from '../../../sim/trace/event.ts';
+import type { WatchedRun } from '../explainer.ts';
 import { listRunAccesses } from './accesses.ts';
 import { isStop, listPeriods, type Period } from './periods.ts';
-import { isRemoval, listLasting, type Place, type Sighting, type WatchedRun } from './sighting.ts';
+import { isRemoval, listLasting, type Place, type Sighting } from './sighting.ts';
 import { followWrite } from './trail.ts';
 
 /** A message with the value, at the place where its host has read it. */

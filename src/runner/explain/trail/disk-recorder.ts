@@ -1,6 +1,11 @@
-import type { DiskEvent, DiskObserver, Refusal, Rescue } from '../../../sim/trace/disk-event.ts';
+import type {
+  DiskEvent,
+  DiskObserver,
+  PlacedDiskEvent,
+  Refusal,
+  Rescue,
+} from '../../../sim/trace/disk-event.ts';
 import type { TraceEvent } from '../../../sim/trace/event.ts';
-import type { PlacedDiskEvent } from './sighting.ts';
 
 /** Beyond this, a value in later writes is not seen. */
 const MAX_KEPT_BYTES = 512 << 20;

@@ -1,11 +1,11 @@
 /** What `explain` and `grade` show beside the steps of a cluster's failure. */
 
 import type { TraceWitness } from '../../../check/trace/witness.ts';
+import type { WatchedRun } from '../explainer.ts';
 import type { StoryLine } from '../steps/line.ts';
 import { formatCopies } from './copies.ts';
 import { findDisagreement } from './disagreement.ts';
 import { NEAR_MS, quoteExchange, quoteOutput } from './quote-hosts.ts';
-import type { WatchedRun } from './sighting.ts';
 import { followFailure } from './tell-cluster.ts';
 
 /** Lines whose columns are aligned. */

@@ -1,14 +1,15 @@
 /** Lists the calls of a host on its files before a kill or a power failure, and what has become of each. */
 
 import { groupBy } from '../../../check/collections.ts';
+import type { PlacedDiskEvent } from '../../../sim/trace/disk-event.ts';
 import {
   type DroppedFile,
   isLogMessage,
   isRuntimeFile,
   UNLOGGED_CHANGE,
 } from '../../../sim/trace/disk-event.ts';
+import type { WatchedRun } from '../explainer.ts';
 import type { Period } from './periods.ts';
-import type { PlacedDiskEvent, WatchedRun } from './sighting.ts';
 
 type ChangeEvent = Extract<PlacedDiskEvent, { readonly change: number }>;
 

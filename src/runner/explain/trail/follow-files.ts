@@ -3,7 +3,8 @@ import { getOrAdd } from '../../../check/collections.ts';
 import type { SystemCall } from '../../../sim/trace/breakpoint.ts';
 import type { DiskEvent } from '../../../sim/trace/disk-event.ts';
 import { UNLOGGED_CHANGE } from '../../../sim/trace/disk-event.ts';
-import type { FileFate, Sighting, WatchedRun } from './sighting.ts';
+import type { WatchedRun } from '../explainer.ts';
+import type { FileFate, Sighting } from './sighting.ts';
 import { type Match, PieceSearch } from './value-search.ts';
 
 export function followFiles({ disks = [] }: WatchedRun, pattern: RegExp): readonly Sighting[] {

@@ -6,8 +6,9 @@ import type { PacketMessage } from '../../../sim/kernel/kernel.ts';
 import type { Packet } from '../../../sim/kernel/segment.ts';
 import { listFaultPeriods } from '../../../sim/trace/fault-periods.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
+import type { WatchedRun } from '../explainer.ts';
 import type { Stop } from '../steps/line.ts';
-import type { Place, Sighting, WatchedRun } from './sighting.ts';
+import type { Place, Sighting } from './sighting.ts';
 import { PieceSearch } from './value-search.ts';
 
 type Sending = Extract<Sighting, { readonly kind: 'sent' }>;

@@ -8,9 +8,10 @@ import { sanitize } from '../../../sim/trace/format/name.ts';
 import type { Wording } from '../../../sim/trace/format/wording.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import { createWording } from '../../run/create-wording.ts';
+import type { WatchedRun } from '../explainer.ts';
 import { describeFault, endsSetUp } from '../steps/describe-fault.ts';
 import { type CrashPointEvent, formatCrashAtPoint } from './crash-point.ts';
-import type { Place, WatchedRun } from './sighting.ts';
+import type { Place } from './sighting.ts';
 
 export type HostCondition =
   | 'crashed'

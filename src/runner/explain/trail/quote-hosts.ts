@@ -14,8 +14,8 @@ import { shorten } from '../../../sim/trace/format/name.ts';
 import { formatLogLine } from '../../../sim/trace/process-note.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import { createWording } from '../../run/create-wording.ts';
+import type { WatchedRun } from '../explainer.ts';
 import { isStop, listPeriods } from './periods.ts';
-import type { WatchedRun } from './sighting.ts';
 
 /** The span of a run from which lines are quoted, with its most telling moment, and the host to which the evidence leads. */
 export interface Scene {

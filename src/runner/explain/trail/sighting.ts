@@ -1,17 +1,11 @@
 import { groupBy } from '../../../check/collections.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { SystemCall } from '../../../sim/trace/breakpoint.ts';
-import type { DiskEvent } from '../../../sim/trace/disk-event.ts';
-import type { TraceEvent } from '../../../sim/trace/event.ts';
-import type { SocketEvent } from '../../../sim/trace/socket-event.ts';
 
 /** A place in a run: its tick, and the last event of the trace before it. */
 export interface Place {
   readonly tick: number;
   readonly eventIndex: number;
 }
-
-export type PlacedDiskEvent = DiskEvent & Place;
 
 /** One thing that was seen to happen to a value. What was not seen may have happened nonetheless. */
 export type Sighting = Place & {
@@ -53,14 +47,6 @@ export type FileFate =
   | 'truncated'
   | 'replaced'
   | 'deleted';
-
-/** A run, with all that its services did with sockets and files. */
-export interface WatchedRun {
-  readonly scenario: Scenario;
-  readonly events: readonly TraceEvent[];
-  readonly sockets?: readonly (SocketEvent & Place)[] | undefined;
-  readonly disks?: readonly PlacedDiskEvent[] | undefined;
-}
 
 /** Whether the value is gone from a file. */
 export function isRemoval({ kind }: Sighting): boolean {

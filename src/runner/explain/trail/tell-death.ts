@@ -14,10 +14,11 @@ import { hostNumber } from '../../../sim/world/node-ids.ts';
 import { STEADY_MS } from '../../../systems/services/restart-timer.ts';
 import { createWording } from '../../run/create-wording.ts';
 import { describeEvent } from '../../run/trace.ts';
+import type { WatchedRun } from '../explainer.ts';
 import type { Stop } from '../steps/line.ts';
 import { listRunAccesses, locateEvent } from './accesses.ts';
 import { isStop, listPeriods, type Period } from './periods.ts';
-import type { Place, WatchedRun } from './sighting.ts';
+import type { Place } from './sighting.ts';
 import type { RankedStep } from './tell-trail.ts';
 
 export interface Death {

@@ -7,13 +7,13 @@ import { listServerHosts } from '../../../sim/scenario/scenario.ts';
 import { findServer } from '../../../sim/trace/event.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
 import { createWording } from '../../run/create-wording.ts';
+import type { WatchedRun } from '../explainer.ts';
 import type { Stop } from '../steps/line.ts';
 import { locateEvent } from './accesses.ts';
 import { formatRemoval } from './copies.ts';
 import type { Disagreement, Receipt } from './disagreement.ts';
 import { findReplyStop } from './follow-messages.ts';
 import { formatPeriod } from './periods.ts';
-import type { WatchedRun } from './sighting.ts';
 import type { RankedStep } from './tell-trail.ts';
 
 const OUTCOME_WORDS = { unknown: 'was never acknowledged', failed: 'was refused' };

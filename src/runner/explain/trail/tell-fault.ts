@@ -4,9 +4,10 @@ import { type DroppedFile, formatDroppedFile, formatLossCause } from '../../../s
 import { sanitize } from '../../../sim/trace/format/name.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import { createWording } from '../../run/create-wording.ts';
+import type { WatchedRun } from '../explainer.ts';
 import { formatTear } from './crash-point.ts';
 import { formatPeriod, type Period } from './periods.ts';
-import type { Sighting, WatchedRun } from './sighting.ts';
+import type { Sighting } from './sighting.ts';
 import type { RankedStep } from './tell-trail.ts';
 
 const MAX_NAMED_FILES = 3;

@@ -10,11 +10,12 @@ import { formatProgramBody, sanitize, shorten } from '../../../sim/trace/format/
 import { formatOperation } from '../../../sim/trace/format/operation.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import { createWording } from '../../run/create-wording.ts';
+import type { WatchedRun } from '../explainer.ts';
 import type { Stop } from '../steps/line.ts';
 import { listRunAccesses, locateEvent } from './accesses.ts';
 import { findReplyStop } from './follow-messages.ts';
 import { joinPeriods, listPeriods, type Period } from './periods.ts';
-import type { Place, WatchedRun } from './sighting.ts';
+import type { Place } from './sighting.ts';
 import { tellDeath } from './tell-death.ts';
 import { tellFault } from './tell-fault.ts';
 import type { RankedStep } from './tell-trail.ts';

@@ -7,10 +7,11 @@ import { getReadValue } from '../../../check/trace/trace-index.ts';
 import type { TraceWitness } from '../../../check/trace/witness.ts';
 import { findServer, type RareEvent } from '../../../sim/trace/event.ts';
 import { createPattern } from '../../../sim/traffic/value-pattern.ts';
+import type { WatchedRun } from '../explainer.ts';
 import { listRunAccesses, locateEvent } from './accesses.ts';
 import { followFiles } from './follow-files.ts';
 import { findReplyStop, followMessages } from './follow-messages.ts';
-import { isRemoval, type Place, type Sighting, type WatchedRun } from './sighting.ts';
+import { isRemoval, type Place, type Sighting } from './sighting.ts';
 import { createElementPattern } from './value-search.ts';
 
 /** An operation that helps to prove a failure. */

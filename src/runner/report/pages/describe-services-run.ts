@@ -15,6 +15,7 @@ import { noteLostOrigins } from '../../explain/traffic/traffic-story.ts';
 import { findErrorSource } from '../../run/error-source.ts';
 import { withoutIdleRows } from '../../run/idle-rows.ts';
 import { getScenarioVerdict } from '../../run/verdict.ts';
+import type { ServicesStory } from '../../services/tell-services.ts';
 import { describeCaveats } from '../caveats.ts';
 import { listFaultActs } from '../recording/change-scenario.ts';
 import { describeCluster } from '../recording/services/cluster-run.ts';
@@ -63,7 +64,7 @@ export function describeServicesRun(recording: Recording, file: string, shown: S
     shown.traffic ??
     (cluster ? describeTraffic({ scenario, events: [] }) : describeTraffic(recording, row?.witness));
   const isOfWorkload = row?.witness?.events.some(({ kind }) => kind === 'requested' || kind === 'called');
-  const story =
+  const story: ServicesStory | undefined =
     row?.witness && (isOfWorkload || cluster) ? explainFailure(recording, row, row.witness) : undefined;
   const folder = dirname(file);
   const { style } = labelVerdict({ verdict: getScenarioVerdict(judged, undefined), rows: judged.rows });

@@ -7,33 +7,25 @@ import { version } from '../../../base/os/home.ts';
 import { writeFile } from '../../../base/os/make-folder.ts';
 import type { PointsRow } from '../../../check/points-table.ts';
 import { runsStore } from '../../../sim/scenario/own-node.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { type FailureOdds, findSteepestRise } from '../../explain/futures.ts';
-import { chooseRowToExplain, type Recording, recordRun } from '../../explain/recording.ts';
-import { explainFailure, type Story } from '../../explain/story.ts';
-import type { RunTraffic } from '../../explain/traffic/run-traffic.ts';
+import type { Recording } from '../../explain/recording.ts';
+import type { Story } from '../../explain/story.ts';
 import { formatScenario } from '../../open/parse/format-scenario.ts';
-import { formatRunCommand } from '../../open/run-command.ts';
 import { formatPathFromRun, formatProtocolFromRun } from '../../open/saved-run.ts';
 import type { Testcase } from '../../open/testcase.ts';
 import { withoutIdleRows } from '../../run/idle-rows.ts';
 import type { JudgedRow } from '../../run/judge.ts';
-import { runsServices } from '../../run/scenario-kind.ts';
 import type { RunFacts } from '../../run/simulate.ts';
 import { getScenarioVerdict, VERDICT_NAMES } from '../../run/verdict.ts';
 import { formatPage, type ReportContent, type ReportFrame, type ReportRow } from '../html/page.ts';
-import { formatServicesPage } from '../html/services-page.ts';
 import { describeFindings, describeRecording } from '../recording/describe-recording.ts';
 import { formatRecordedRun, type RecordedRun } from '../recording/recorded-run.ts';
 import { simulateStoredRecords } from '../recording/stored-records.ts';
 import { formatTotal } from '../terminal/points.ts';
-import { describeServicesRun, recordServices } from './describe-services-run.ts';
 import { pageParts } from './page-parts.ts';
 
 export interface RunReport {
   readonly testcase: Pick<Testcase, 'name' | 'file' | 'loss' | 'set' | 'protocol'>;
-  /** The file from which the paths in the recording's scenario count, if it is not the testcase's. */
-  readonly scenarioFile?: string;
   /** The command that reproduces the run. */
   readonly command: string;
   /** The command that opens the run in the player, or '' if it cannot be simulated. */
@@ -43,8 +35,6 @@ export interface RunReport {
   readonly isReal?: boolean;
   /** The events that led to the failure, if the caller has already worked them out. */
   readonly story?: Story | undefined;
-  /** The same for services. Its `failure`, `clash` and `focus` are what the page opens at. */
-  readonly traffic?: RunTraffic | undefined;
   readonly estimate?: OddsEstimate | undefined;
 }
 
@@ -57,8 +47,6 @@ export interface OddsEstimate {
 export const REPORT_FILE = 'report.html';
 /** Runs with more events get no player, since a browser would take seconds to open the page. */
 const MAX_EVENTS = 2_000_000;
-/** The same for the requests and statements of services. */
-const MAX_EXCHANGES = 200_000;
 /**
  * Budget for tracking stored records, in keys × hosts × ticks; a few seconds of work. Above it, only the keys
  * involved in failures are tracked.
@@ -68,16 +56,17 @@ const MAX_FAILED_KEYS = 10;
 
 /** Writes `report.html` to `folder`, and returns its path. */
 export function writeReport(folder: string, report: RunReport): string {
+  return savePage(folder, formatPage(createContent(report, folder), pageParts()));
+}
+
+export function savePage(folder: string, page: string): string {
   const path = join(folder, REPORT_FILE);
-  const page = runsServices(report.recording.scenario)
-    ? formatServicesReport(report, folder)
-    : formatPage(createContent(report, folder), pageParts());
   writeFile(path, page, 'choose another folder with --report DIR');
   return path;
 }
 
 /** @param runJson what the page's script shows; undefined if the run is too long for that */
-function createFrame(report: RunReport, folder: string, runJson: string | undefined): ReportFrame {
+export function createFrame(report: RunReport, folder: string, runJson: string | undefined): ReportFrame {
   const { testcase, command, playCommand, recording, estimate } = report;
   return {
     testcase: testcase.name,
@@ -93,13 +82,6 @@ function createFrame(report: RunReport, folder: string, runJson: string | undefi
     playCommand,
     encodedRun: runJson === undefined ? '' : deflateRawSync(runJson).toString('base64'),
   };
-}
-
-function formatServicesReport(report: RunReport, folder: string): string {
-  const { recording, testcase, scenarioFile = testcase.file, story, traffic } = report;
-  const run = describeServicesRun(recording, scenarioFile, { checker: story?.checker, traffic });
-  const runJson = run.traffic.exchanges.length <= MAX_EXCHANGES ? JSON.stringify(run) : undefined;
-  return formatServicesPage(run, createFrame(report, folder, runJson), pageParts());
 }
 
 function createContent(report: RunReport, folder: string): ReportContent {
@@ -165,19 +147,4 @@ function createClaimRow({ checker, wanted, verdict, met, seen, witness }: Judged
   const expected = wanted === 'holds' || wanted === 'broken' ? VERDICT_NAMES[wanted] : wanted;
   const why = witness?.why ?? '';
   return { claim: checker, wanted: expected, found: VERDICT_NAMES[verdict], verdict, met, seen, why };
-}
-
-/** Reruns a testcase, writes `report.html` to the run's output folder, and returns its path. */
-export function runAndWriteReport(
-  testcase: RunReport['testcase'],
-  scenario: Scenario,
-  folder: string,
-  command: string,
-): string {
-  const common = { testcase, command, playCommand: formatRunCommand(testcase, scenario.seed, 'play') };
-  if (runsServices(scenario)) return writeReport(folder, { ...common, ...recordServices(scenario) });
-  const recording = recordRun(scenario);
-  const row = chooseRowToExplain(recording.judged);
-  const story = row?.witness === undefined ? undefined : explainFailure(recording, row, row.witness);
-  return writeReport(folder, { ...common, recording, story });
 }

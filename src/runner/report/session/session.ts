@@ -3,7 +3,6 @@ import { nodeId } from '../../../base/model/ids.ts';
 import { tick as tickOf } from '../../../base/model/time.ts';
 import { EventReader } from '../../../check/formats/event-reader.ts';
 import { judgeEvents } from '../../../check/judge-events.ts';
-import type { CustomProtocol } from '../../../sim/scenario/protocol-program.ts';
 import type { TraceEvent } from '../../../sim/trace/event.ts';
 import type { Story } from '../../explain/story.ts';
 import { describeSurvival } from '../../explain/survival.ts';
@@ -22,7 +21,7 @@ import {
   simulateStoredRecords,
 } from '../recording/stored-records.ts';
 import { createHistoryReport, type HistoryReport } from '../terminal/history-report.ts';
-import { buildScenario } from './build-scenario.ts';
+import { buildScenario, type ServedCode } from './build-scenario.ts';
 import { type CopySample, sampleCopies } from './sample-copies.ts';
 import type { HostDetail, OpenedRun, RunRequest, Simulator } from './simulator.ts';
 
@@ -44,8 +43,8 @@ export class Session implements Simulator {
     this.#onProgress = onProgress;
   }
 
-  open(request: RunRequest, loaded?: CustomProtocol): OpenedRun {
-    const scenario = buildScenario(request, loaded);
+  open(request: RunRequest, served?: ServedCode): OpenedRun {
+    const scenario = buildScenario(request, served);
     const startMs = performance.now();
     const isChanged = request.changes.length > 0;
     const playedRun = playScenario(scenario, isChanged, this.#onProgress);

@@ -1,27 +1,21 @@
 import { maskText, toOneLine } from '../../../base/os/secrets.ts';
-import { sanitize } from '../../../sim/trace/format/name.ts';
 import type { Wording } from '../../../sim/trace/format/wording.ts';
 import type { StoryLine } from '../../explain/steps/line.ts';
 import type { Story } from '../../explain/story.ts';
 import type { Paint } from './paint.ts';
-import { formatTrafficStory } from './traffic-story.ts';
 
 /** The wrap width in characters. */
 const MAX_LINE_LENGTH = 100;
-const INDENT = '  ';
+export const INDENT = '  ';
 /** The indent of the continuation lines of a list entry. */
-const HANGING_INDENT = '    ';
+export const HANGING_INDENT = '    ';
 
 /**
  * Formats the explanation (story) of a failure for `orrery explain`: the violated claim, the settings in
  * effect, and the steps that led to the failure.
  */
 export function formatStory(story: Story, paint: Paint, wording: Wording): readonly string[] {
-  const { checker, meaning, why, conditions, lines, isExpected, traffic } = story;
-  if (traffic !== undefined) {
-    const heading = `failed${isExpected ? ', as the testcase expects' : ''}: ${sanitize(traffic.failure)}`;
-    return [INDENT + paint.bad(heading), ...formatTrafficStory(traffic, paint)];
-  }
+  const { checker, meaning, why, conditions, lines, isExpected } = story;
   const failure = `failed${isExpected ? ', as the testcase expects' : ''}: ${why}`;
   const conditionLines = conditions.flatMap((condition) =>
     wrapText(`– ${condition}`, INDENT, HANGING_INDENT),
@@ -34,33 +28,6 @@ export function formatStory(story: Story, paint: Paint, wording: Wording): reado
     ...(conditions.length === 0 && wording.isOfServices ? [] : ['']),
     ...formatSteps(lines, paint, wording),
   ];
-}
-
-const EVIDENCE_TITLES = {
-  copies: 'The copies of the write, at its reply and afterwards',
-  output: 'What the hosts print meanwhile, one line of each kind',
-  exchange: 'The messages that still repeat at the end',
-} as const;
-
-export function formatEvidence({ evidence }: Pick<Story, 'evidence'>, paint: Paint): readonly string[] {
-  return (['copies', 'output', 'exchange'] as const).flatMap((part) => {
-    const lines = (evidence?.[part] ?? []).map((line) => HANGING_INDENT + line);
-    return lines.length === 0 ? [] : ['', INDENT + paint.strong(`${EVIDENCE_TITLES[part]}:`), ...lines];
-  });
-}
-
-export function formatFileCalls(
-  { fileCalls = [] }: Pick<Story, 'fileCalls'>,
-  paint: Paint,
-): readonly string[] {
-  return fileCalls.flatMap(({ title, rows }) => {
-    const pad = (text: string, column: 0 | 1): string =>
-      text.padEnd(Math.max(...rows.map((row) => row[column].length)));
-    const lines = rows.map(([call, subject, fate]) =>
-      `${HANGING_INDENT}${pad(call, 0)}  ${pad(subject, 1)}  ${fate}`.trimEnd(),
-    );
-    return ['', INDENT + paint.strong(`${title}:`), ...lines];
-  });
 }
 
 /** Formats the steps of an explanation as a numbered list with aligned ticks. A step keeps its number if others are hidden. */

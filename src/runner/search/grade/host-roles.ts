@@ -6,7 +6,7 @@ import { listTargetHosts } from '../../../sim/scenario/scenario.ts';
 import { findServer } from '../../../sim/trace/event.ts';
 import { listFaultPeriods } from '../../../sim/trace/fault-periods.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
-import type { WatchedRun } from '../../explain/trail/sighting.ts';
+import type { WatchedRun } from '../../explain/explainer.ts';
 import type { JudgedRow } from '../../run/judged-row.ts';
 import { listAccesses } from '../../run/recovery/judge-recovery.ts';
 

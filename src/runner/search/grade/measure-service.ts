@@ -6,8 +6,8 @@ import { isAccepted } from '../../../check/recovery/hosts.ts';
 import type { TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { Round } from '../../../sim/scenario/rounds/scripts.ts';
 import { FIRST_PROBE_ID, getRequestInterval } from '../../../sim/scenario/workload.ts';
+import type { WatchedRun } from '../../explain/explainer.ts';
 import { listPeriods } from '../../explain/trail/periods.ts';
-import type { WatchedRun } from '../../explain/trail/sighting.ts';
 import { listAccesses } from '../../run/recovery/judge-recovery.ts';
 
 export interface Service {

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { INSTALL_ROOT, version } from '../../../base/os/home.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { prepareTestcase } from '../../open/load.ts';
+import { readScenarioFile } from '../../open/parse/scenario-file.ts';
 import { runsCommands } from '../../run/scenario-kind.ts';
 import type { Build } from './queue/sweep-registry.ts';
 import { runSeed } from './run-seed.ts';
@@ -29,7 +29,8 @@ const PROBE_SEED = 1;
 
 /** Returns what queue workers compare before they join a sweep or a search of these scenarios. */
 export function identifyBuild(scenarios: readonly Scenario[]): Build {
-  const { digest } = runSeed(prepareTestcase({ file: 'probe.yaml', text: PROBE_TESTCASE }), PROBE_SEED);
+  const { build } = readScenarioFile(PROBE_TESTCASE, 'probe.yaml');
+  const { digest } = runSeed({ kind: 'scenario', build }, PROBE_SEED);
   const node = process.versions.node;
   return { version, program: hashProgram(), digest, node, ...identifyProcessor(scenarios) };
 }

@@ -7,8 +7,8 @@ import type { FindingRecord } from '../../../sim/scenario/finding.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { relocateScenarioPaths } from '../../../systems/protocol/load/relocate.ts';
 import type { Failure } from '../../explain/identity/failures.ts';
-import type { OpenedRun } from '../../open/open-run.ts';
 import { formatBriefScenario, formatScenario } from '../../open/parse/format-scenario.ts';
+import type { Testcase } from '../../open/testcase.ts';
 import { runsServices } from '../../run/scenario-kind.ts';
 import { describeRegression } from '../../shrink/regression.ts';
 import { type ShrinkOptions, type ShrinkResult, shrink } from '../../shrink/shrink.ts';
@@ -26,7 +26,7 @@ export interface ShrunkTestcase extends ShrinkResult {
  * @param onText gets the testcase as it becomes smaller
  */
 export function shrinkFailure(
-  { file, name, scenario }: Pick<OpenedRun, 'file' | 'name' | 'scenario'>,
+  { file, name, scenario }: Pick<Testcase, 'file' | 'name'> & { readonly scenario: Scenario },
   failure: Failure,
   outputPath: string,
   { onText, ...options }: ShrinkOptions & { readonly onText?: ((text: string) => void) | undefined },

@@ -1,7 +1,7 @@
 import { Budget } from '../../../base/os/budget.ts';
 import { runInMacrotask } from '../../../base/os/run-in-macrotask.ts';
 import { identifyRun } from '../../explain/identity/failures.ts';
-import { prepareTestcase } from '../../open/load.ts';
+import type { Loader } from '../../open/load.ts';
 import type { Testcase, TestcaseText } from '../../open/testcase.ts';
 import { dropSnapshots } from '../../run/snapshots.ts';
 import { shrinkFailure } from './shrink-run.ts';
@@ -24,7 +24,10 @@ export interface ShrinkTask extends ShrinkPlan {
   readonly name: string;
 }
 
-export function runShrinkTask({ source, name, ...plan }: ShrinkTask): Promise<string | undefined> {
+export function runShrinkTask(
+  { source, name, ...plan }: ShrinkTask,
+  prepareTestcase: Loader['prepareTestcase'],
+): Promise<string | undefined> {
   return runInMacrotask(() => {
     const testcase = { ...prepareTestcase(source), name };
     const text = shrinkSeed(testcase, plan);

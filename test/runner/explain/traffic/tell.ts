@@ -4,7 +4,7 @@ import { runInMacrotask } from '../../../../src/base/os/run-in-macrotask.ts';
 import { chooseRowToExplain, recordRun } from '../../../../src/runner/explain/recording.ts';
 import { describeTraffic } from '../../../../src/runner/explain/traffic/describe-traffic.ts';
 import { tellTraffic, toStoryLines } from '../../../../src/runner/explain/traffic/traffic-story.ts';
-import { loadTestcase } from '../../../../src/runner/open/load.ts';
+import { loadTestcase } from '../../../../src/runner/services/load.ts';
 import { writeProject } from '../../../systems/services/run-project.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
 

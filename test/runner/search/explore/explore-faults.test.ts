@@ -1,5 +1,4 @@
 import test from 'ava';
-import { loadTestcase } from '../../../../src/runner/open/load.ts';
 import { exploreFaults } from '../../../../src/runner/search/explore/explore-faults.ts';
 import {
   createSurvey,
@@ -7,6 +6,7 @@ import {
   type Trial,
   type TrialResult,
 } from '../../../../src/runner/search/explore/trial.ts';
+import { loadTestcase } from '../../../../src/runner/services/load.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
 
 const target = (name: string) => ({

@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import test from 'ava';
-import { loadTestcase } from '../../../../src/runner/open/load.ts';
 import { formatScenario } from '../../../../src/runner/open/parse/format-scenario.ts';
 import { readScenarioFile } from '../../../../src/runner/open/parse/scenario-file.ts';
 import { runTestcase } from '../../../../src/runner/open/run-testcase.ts';
 import { gradeRun, judgeRun } from '../../../../src/runner/run/judge-run.ts';
+import { loadTestcase } from '../../../../src/runner/services/load.ts';
 import { testcases } from '../../../cli/application.ts';
 import { IS_SOAK } from '../../../soak.ts';
 

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { ExecutionContext } from 'ava';
-import { prepareTestcase } from '../../../../src/runner/open/load.ts';
+import { prepareTestcase } from '../../../../src/runner/services/load.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
 import { runScenario } from '../../node/run-programs.ts';
 

@@ -2,9 +2,9 @@
 import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import { runInMacrotask } from '../../../../src/base/os/run-in-macrotask.ts';
-import { prepareTestcase } from '../../../../src/runner/open/load.ts';
 import { runAndJudge } from '../../../../src/runner/run/judge-run.ts';
 import { dropSnapshots } from '../../../../src/runner/run/snapshots.ts';
+import { prepareTestcase } from '../../../../src/runner/services/load.ts';
 import { tracedSerially } from '../tracer/traced.ts';
 import { compileInto, createFiles, runIn } from './run-command.ts';
 

@@ -2,8 +2,8 @@
 import { join } from 'node:path';
 import test from 'ava';
 import { runInMacrotask } from '../../../../src/base/os/run-in-macrotask.ts';
-import { loadTestcase } from '../../../../src/runner/open/load.ts';
 import { judgeRun } from '../../../../src/runner/run/judge-run.ts';
+import { loadTestcase } from '../../../../src/runner/services/load.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
 import { loadPrograms } from '../run-programs.ts';
 

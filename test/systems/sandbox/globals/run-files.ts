@@ -1,9 +1,9 @@
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { ExecutionContext } from 'ava';
-import { prepareTestcase } from '../../../../src/runner/open/load.ts';
 import { playSimulation } from '../../../../src/runner/run/simulation.ts';
 import { createRecorder } from '../../../../src/runner/run/trace.ts';
+import { prepareTestcase } from '../../../../src/runner/services/load.ts';
 import { formatLogLine } from '../../../../src/sim/trace/process-note.ts';
 import { temporaryFolder } from '../../../cli/application.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';

@@ -1,7 +1,7 @@
 import { execSync } from 'node:child_process';
 import { dirname } from 'node:path';
-import { loadTestcase } from '../../../../src/runner/open/load.ts';
 import { dropSnapshots } from '../../../../src/runner/run/snapshots.ts';
+import { loadTestcase } from '../../../../src/runner/services/load.ts';
 import { needs, TRACER } from '../../../needs.ts';
 import { writeProject } from '../run-project.ts';
 import { play } from './crashing-store.ts';

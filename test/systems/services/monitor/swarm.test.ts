@@ -2,11 +2,11 @@
 import { join } from 'node:path';
 import test from 'ava';
 import { runInMacrotask } from '../../../../src/base/os/run-in-macrotask.ts';
-import { loadTestcase } from '../../../../src/runner/open/load.ts';
 import type { Testcase } from '../../../../src/runner/open/testcase.ts';
 import { formatLastTraffic } from '../../../../src/runner/report/lead-up.ts';
 import { PLAIN } from '../../../../src/runner/report/terminal/paint.ts';
 import { judgeRun } from '../../../../src/runner/run/judge-run.ts';
+import { loadTestcase } from '../../../../src/runner/services/load.ts';
 import { groupActs } from '../../../../src/runner/shrink/act-groups.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
 import { writeProject } from '../run-project.ts';

@@ -7,6 +7,7 @@ import type { TraceWitness } from '../../../../check/trace/witness.ts';
 import { isWorkloadHost, nameServiceHosts, runsApplication } from '../../../../sim/scenario/services.ts';
 import type { TraceEvent } from '../../../../sim/trace/event.ts';
 import { shorten } from '../../../../sim/trace/format/name.ts';
+import type { WatchedRun } from '../../../explain/explainer.ts';
 import { listDelays } from '../../../explain/trail/delays.ts';
 import {
   formatPeriod,
@@ -14,7 +15,7 @@ import {
   joinPeriods,
   listPeriods,
 } from '../../../explain/trail/periods.ts';
-import type { Sighting, WatchedRun } from '../../../explain/trail/sighting.ts';
+import type { Sighting } from '../../../explain/trail/sighting.ts';
 import { findElementTrail, findTrail } from '../../../explain/trail/trail.ts';
 import { createWording } from '../../../run/create-wording.ts';
 import { type LogLine, listDroppedLines, toLogLines } from '../../../run/host-log.ts';

@@ -7,7 +7,7 @@ import { runsApplication } from '../../../../sim/scenario/services.ts';
 import type { RareEvent, TraceEvent } from '../../../../sim/trace/event.ts';
 import type { FileWatch } from '../../../../sim/trace/file-watch.ts';
 import type { Recorder } from '../../../../sim/trace/recorder.ts';
-import type { SocketEvent } from '../../../../sim/trace/socket-event.ts';
+import type { PlacedSocketEvent, SocketEvent } from '../../../../sim/trace/socket-event.ts';
 import { ConnectionFollower } from '../../../../sim/traffic/connection-follower.ts';
 import type { Exchange } from '../../../../sim/traffic/exchange.ts';
 import { FILE_PORT } from '../../../../sim/traffic/files.ts';
@@ -18,7 +18,6 @@ import { playUntilOverOrHung } from '../../../../systems/protocol/time-limit.ts'
 import { CustomProtocolError } from '../../../../systems/sandbox/custom-protocol-error.ts';
 import type { KernelNode } from '../../../../systems/services/kernel-node.ts';
 import type { ServicesCode } from '../../../../systems/services/services-code.ts';
-import type { PlacedSocketEvent } from '../../../explain/traffic/describe-traffic.ts';
 import { closeSimulation, openSimulation } from '../../../run/simulation.ts';
 import { createRecorder } from '../../../run/trace.ts';
 

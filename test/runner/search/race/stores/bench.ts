@@ -3,12 +3,12 @@ import type { ExecutionContext } from 'ava';
 import { must } from '../../../../../src/base/lib/assert.ts';
 import type { Footprint, Row } from '../../../../../src/base/model/stored-data.ts';
 import { runInMacrotask } from '../../../../../src/base/os/run-in-macrotask.ts';
-import { loadTestcase } from '../../../../../src/runner/open/load.ts';
 import { dropSnapshots } from '../../../../../src/runner/run/snapshots.ts';
 import { toPlainScenario } from '../../../../../src/runner/search/race/play/flow.ts';
 import { Session } from '../../../../../src/runner/search/race/play/session.ts';
 import { listStores, openWire } from '../../../../../src/runner/search/race/stores/read-stores.ts';
 import { type Baseline, Stores, type Visit } from '../../../../../src/runner/search/race/stores/stores.ts';
+import { loadTestcase } from '../../../../../src/runner/services/load.ts';
 import type { Wire } from '../../../../../src/systems/stores/wire.ts';
 import { writeProject } from '../../../../systems/services/run-project.ts';
 

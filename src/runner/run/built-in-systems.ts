@@ -1,0 +1,80 @@
+/** The store, own nodes, custom protocols and Maelstrom's programs, as systems under test. */
+
+import type { CustomProtocol, LoadedCode, ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { ObservedHosting } from '../../store/facts/observed-hosting.ts';
+import { OwnNodeObserver } from '../../store/own/own-node-observer.ts';
+import type { StoreNode } from '../../store/simulated/store-node.ts';
+import { MaelstromHosting } from '../../systems/maelstrom/maelstrom-hosting.ts';
+import type { MaelstromNode } from '../../systems/maelstrom/maelstrom-protocol.ts';
+import type { OwnNode } from '../../systems/protocol/own-node.ts';
+import { OwnNodeHosting } from '../../systems/protocol/own-node-hosting.ts';
+import { ProtocolHosting } from '../../systems/protocol/protocol-hosting.ts';
+import { ProtocolNode } from '../../systems/protocol/protocol-node.ts';
+import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
+import { connectClients } from './connect-clients.ts';
+import type { System } from './system.ts';
+
+/** @throws CustomProtocolError if the scenario names code that is not loaded */
+export function findSystem({ protocol }: Scenario): System {
+  if (protocol === undefined) return STORE;
+  if (protocol.speaks === 'maelstrom') return hostMaelstrom(protocol);
+  const { file, program, ownNode } = protocol;
+  if (isSystem(program)) return program;
+  // The player has only the name of the file, unless `orrery play` serves its code.
+  if (!isProtocol(program))
+    throw new CustomProtocolError(
+      `${file} is not loaded; run the testcase on the command line, or open it with orrery play`,
+    );
+  return ownNode === undefined ? hostProtocol(protocol, program) : hostOwnNode(protocol, program);
+}
+
+function isSystem(code: LoadedCode | undefined): code is LoadedCode & System {
+  return code !== undefined && 'createHosting' in code;
+}
+
+/** Loaded code that is no system of its own has handlers. */
+function isProtocol(code: LoadedCode | undefined): code is ProtocolProgram {
+  return code !== undefined;
+}
+
+const STORE: System<StoreNode> = {
+  createHosting: (run) => new ObservedHosting(run.scenario, run.world, connectClients(run), run.recorder),
+};
+
+function hostMaelstrom(protocol: CustomProtocol): System<MaelstromNode> {
+  return {
+    createHosting: (run) =>
+      new MaelstromHosting(run.scenario, protocol, run.world, {
+        queue: connectClients(run),
+        recorder: run.recorder,
+      }),
+  };
+}
+
+function hostProtocol({ onError }: CustomProtocol, program: ProtocolProgram): System<ProtocolNode> {
+  return {
+    createHosting: (run) =>
+      new ProtocolHosting(
+        program,
+        onError,
+        run.world,
+        connectClients(run),
+        run.scenario,
+        (...args) => new ProtocolNode(...args),
+      ),
+  };
+}
+
+function hostOwnNode(protocol: CustomProtocol, program: ProtocolProgram): System<OwnNode> {
+  return {
+    createHosting: (run) =>
+      new OwnNodeHosting(
+        { ...protocol, program },
+        run.world,
+        connectClients(run),
+        new OwnNodeObserver(run),
+        run.scenario,
+      ),
+  };
+}

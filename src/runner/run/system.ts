@@ -1,0 +1,25 @@
+/** The interface between the runner and a system under test. */
+
+import type { ServingNode } from '../../sim/clients/serving-node.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { Recorder } from '../../sim/trace/recorder.ts';
+import type { Hosting } from '../../sim/world/hosting.ts';
+import type { SimulationOptions } from '../../sim/world/simulation-options.ts';
+import type { World } from '../../sim/world/world.ts';
+
+/** A run that is about to begin. Its world will hold only the nodes that the system boots. */
+export interface NewRun<Node extends ServingNode = ServingNode> {
+  readonly scenario: Scenario;
+  readonly world: World<Node>;
+  readonly recorder: Recorder;
+  readonly options: SimulationOptions;
+}
+
+/**
+ * What the hosts of a scenario run. The code that a loader attaches to a scenario may itself be a system, and may have
+ * an `explainer` too (see `runner/explain/explainer.ts`). `built-in-systems.ts` has those that the runner knows.
+ */
+export interface System<Node extends ServingNode = ServingNode> {
+  /** Connects the clients of one run, and returns what boots its nodes. */
+  createHosting(run: NewRun<Node>): Hosting<Node>;
+}
