@@ -18,6 +18,7 @@ import { CoveringWrites, chooseOldKeys, KEYS_PER_HOST } from '../run/recovery/co
 import { FinalReads } from '../run/recovery/final-reads.ts';
 import { listIdleFunctions } from '../run/recovery/judge-workload.ts';
 import type { DrivenCluster } from './driven-cluster.ts';
+import { watchProcesses } from './watch-processes.ts';
 
 const POLL_TICKS = 100;
 const MIN_OPERATIONS = 24;
@@ -52,7 +53,13 @@ export function* runLoad(cluster: DrivenCluster, trace: TraceIndex): Script<void
 
 /** Create it before the first operation. It ignores `expect`, since the norm is needed even if a checker is turned off. */
 export function createCensusReads({ scenario, simulation, queue, recorder }: DrivenCluster): FinalReads {
-  return new FinalReads({ ...scenario, expectations: [] }, simulation.world, queue, recorder);
+  return new FinalReads(
+    { ...scenario, expectations: [] },
+    simulation.world,
+    queue,
+    recorder,
+    watchProcesses(simulation.world),
+  );
 }
 
 /** Returns how long a slow read or write takes. */

@@ -5,6 +5,7 @@ import type { KernelNode } from '../../systems/services/kernel-node.ts';
 import { ServiceHosting } from '../../systems/services/service-hosting.ts';
 import type { ServicesCode } from '../../systems/services/services-code.ts';
 import { WorkloadRequests } from '../../systems/services/workload-requests.ts';
+import { watchProcesses } from '../baseline/watch-processes.ts';
 import { createQueue, planFinalReads, startWorkload } from '../run/connect-clients.ts';
 import type { NewRun } from '../run/system.ts';
 
@@ -15,7 +16,7 @@ export function hostServices(code: ServicesCode, run: NewRun<KernelNode>): Servi
     scenario.workload?.target === undefined
       ? createQueue(run)
       : new WorkloadRequests(scenario, world, recorder);
-  planFinalReads(run, queue);
+  planFinalReads(run, queue, watchProcesses(world));
   const start = (): void => startClients(run, queue);
   const waitsForReady = scenario.startup?.timeFrom === 'ready';
   if (!waitsForReady) start();

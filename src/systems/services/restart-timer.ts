@@ -1,4 +1,5 @@
 import type { Kernel } from '../../sim/kernel/kernel.ts';
+import { STEADY_MS } from '../../sim/scenario/services.ts';
 
 /** A supervised process is restarted after this delay, which doubles each time up to the maximum. */
 const FIRST_RESTART_MS = 250;
@@ -9,8 +10,6 @@ const MAX_RESTART_MS = 8000;
  */
 const FUTILE_DOUBLINGS = 2;
 const MAX_FUTILE_MS = 24_000;
-/** A process that had to be restarted counts as up once it has run for this long. */
-export const STEADY_MS = 5000;
 
 /** Decides when a process that has ended starts again, within one boot of its host. */
 export class RestartTimer {

@@ -7,7 +7,7 @@ import { hashText } from '../../../base/lib/hash.ts';
 import type { Script } from '../../../base/lib/script.ts';
 import { mapTogether, sleep } from '../../../base/lib/script.ts';
 import type { Members } from '../../../sim/clients/members.ts';
-import type { ServiceHost } from '../../../sim/scenario/services.ts';
+import type { ServiceHost, StateGoal } from '../../../sim/scenario/services.ts';
 import { groupStateHosts } from '../../../sim/scenario/state-groups.ts';
 import type { StateNote } from '../../../sim/trace/kinds.ts';
 import { decodeUtf8 } from '../../../sim/traffic/values.ts';
@@ -25,9 +25,6 @@ interface Sample {
   readonly text: string;
   readonly hasFailed: boolean;
 }
-
-/** `printed` waits only until the command has succeeded on all hosts. */
-export type StateGoal = 'printed' | 'equal';
 
 export function* compareStates(
   place: Workplace,

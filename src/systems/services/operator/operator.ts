@@ -15,7 +15,7 @@ import { isUnchecked } from '../../../sim/scenario/promises.ts';
 import { DEFAULT_RECOVERY_TICKS } from '../../../sim/scenario/rounds/failover.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { ActionPlan } from '../../../sim/scenario/services.ts';
-import { runsApplication } from '../../../sim/scenario/services.ts';
+import { runsApplication, type StateGoal } from '../../../sim/scenario/services.ts';
 import { getRequestInterval } from '../../../sim/scenario/workload.ts';
 import type { CommonNote, Membership } from '../../../sim/trace/kinds.ts';
 import type { Recorder } from '../../../sim/trace/recorder.ts';
@@ -23,7 +23,7 @@ import type { Host } from '../../../sim/world/host.ts';
 import type { World } from '../../../sim/world/world.ts';
 import type { KernelNode } from '../kernel-node.ts';
 import type { HostService, WorkloadRequests } from '../workload-requests.ts';
-import { compareStates, type StateGoal } from './compare-states.ts';
+import { compareStates } from './compare-states.ts';
 import type { Failure, Workplace } from './procedure.ts';
 import { Procedure, poll } from './procedure.ts';
 
