@@ -32,6 +32,7 @@ import { createBaselineWorker, measureBaselines } from './measure-baselines.ts';
 import { readNearFinding } from './read-finding.ts';
 import { formatJson, OUT_ADVICE } from './result-files.ts';
 import { saveCoverage } from './save-coverage.ts';
+import type { SavedRunTask } from './saved-runs.ts';
 import { checkSavedRuns } from './saved-runs.ts';
 import type { SearchSettings } from './settings.ts';
 import { createWorkers } from './task-workers.ts';
@@ -132,7 +133,7 @@ async function gradeStore(
     search.onProgress?.(
       () => `  ${sanitize(name)}: ${activity}, ${Math.round((performance.now() - startMs) / 1000)} s so far`,
     );
-  const first = createBaselineWorker({ signal: interruption, outFolder: search.outFolder });
+  const first = createBaselineWorker<SavedRunTask>({ signal: interruption, outFolder: search.outFolder });
   const source = testcase.unmeasured?.source ?? testcase.source;
   const toObstacle = (error: unknown): SavedRun => {
     if (error instanceof LostWorkerError && !interruption?.aborted) return { obstacle: error.message };

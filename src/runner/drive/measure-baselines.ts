@@ -4,7 +4,6 @@ import type { Baseline } from '../../sim/scenario/baseline.ts';
 import { createMeasurementError } from '../open/measured-testcase.ts';
 import type { Testcase, TestcaseText } from '../open/testcase.ts';
 import { LostWorkerError, type PoolOptions, PoolWorker } from '../search/pool/worker-pool.ts';
-import type { SavedRunTask } from './saved-runs.ts';
 
 export interface BaselineJob {
   readonly search: 'baseline';
@@ -13,10 +12,10 @@ export interface BaselineJob {
 }
 
 type BaselineOptions = Pick<PoolOptions, 'stderr' | 'signal'> & Pick<BaselineJob, 'outFolder'>;
-type BaselineWorker = PoolWorker<TestcaseText | SavedRunTask, unknown, never>;
+type BaselineWorker<Task> = PoolWorker<TestcaseText | Task, unknown, never>;
 
-/** It also plays the saved runs that come before a baseline. */
-export function createBaselineWorker(options: BaselineOptions): BaselineWorker {
+/** For `grade`, it also plays the saved runs that come before a baseline. These are its other tasks. */
+export function createBaselineWorker<Task = never>(options: BaselineOptions): BaselineWorker<Task> {
   const job: BaselineJob = { search: 'baseline', outFolder: options.outFolder };
   return new PoolWorker(job, { ...options, size: 1 }, new Set());
 }
