@@ -108,6 +108,11 @@ const MISSING_KEY =
 
 /** Whether the whole error says that the key was not found. A read with such an error has read nothing. */
 export function isMissingKey(error: Json | undefined, key: Json | undefined): boolean {
+  if (typeof error === 'object' && error !== null) {
+    // A number beside the texts, as in `{ code: 5, message: 'not found' }`, has another meaning in each protocol.
+    const parts = Object.values(error).filter((part) => typeof part !== 'number');
+    return parts.length > 0 && parts.every((part) => isMissingKey(part, key));
+  }
   if (typeof error !== 'string') return false;
   const words = error.trim().split(/\s+/);
   // The error may name the key, as in `key "a" not found` or `key not found: a`.

@@ -53,3 +53,12 @@ test("a failed read of Jepsen's independent keys has read nothing too", (t) => {
   const text = FORMATS.EDN('not-found').replaceAll(/:value (\w+)/g, ':value [7 $1]');
   t.is(judgeText(text).verdict.kind, 'broken');
 });
+
+test('an error with fields has read nothing only if each of its texts says so', (t) => {
+  const judge = (error) =>
+    judgeText(FORMATS.operations('?').replace('"?"', JSON.stringify(error))).verdict.kind;
+  t.is(judge({ code: 5, message: 'key not found' }), 'broken');
+  t.is(judge({ name: 'NotFoundError', message: 'not found' }), 'broken');
+  t.is(judge({ code: 'NOT_FOUND', message: 'no leader' }), 'undecided');
+  t.is(judge({ code: 5 }), 'undecided');
+});
