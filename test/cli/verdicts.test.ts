@@ -3,6 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
+import { SERVE } from '../runner/search/grade/stores.ts';
 import { temporaryFolder } from './application.ts';
 import { follow } from './follow.ts';
 
@@ -63,3 +64,17 @@ for (const [line, output] of [
     for (const [name, text] of Object.entries(files)) t.is(read(name), text);
     for (const _ of [1, 2]) t.is((await run(`${line} new`)).status, 0);
   });
+
+test('a sweep names the line that allows a failure which the scenario has only implied', async (t) => {
+  const scenario = `services: { db: { file: store.js, port: 80 } }
+timeFrom: ready
+workload: { operations: 20, keys: 2, tcp: { put: '{key} {value}', read: { send: '{key}', value: '{value}', missing: { body: none } } } }
+`;
+  const store = `${SERVE}\nserve((key, value) => (value === undefined ? 'none' : 'OK'));`;
+  const sweep = (text) =>
+    createRunner(t, { 'a.yaml': text, 'store.js': store }).run('sweep a.yaml --seeds 1..1 --workers 1');
+  const { status, stdout } = await sweep(scenario);
+  t.is(status, 1, stdout);
+  const [line] = /expect: \{.*?\}/.exec(stdout.replaceAll(/\s+/g, ' ')) ?? [];
+  t.is((await sweep(scenario + line)).status, 0, stdout);
+});

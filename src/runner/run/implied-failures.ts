@@ -32,3 +32,15 @@ export function reportImpliedFailures(
   const why = `${first.witness.why}. If the system may do that, add ${formatExpect(allowing)}`;
   return shown.with(shown.indexOf(first), { ...first, witness: { ...first.witness, why } });
 }
+
+/** For a sweep, which knows only the checkers that have failed. A single run also suggests a weaker model. */
+export function adviseOnImplied(scenario: Scenario, checkers: readonly string[]): readonly string[] {
+  const implied = listPromises(scenario).filter(({ isImplied }) => isImplied);
+  if (!implied.some(({ checker }) => checkers.includes(checker))) return [];
+  // The reads that miss a lost write are not listed as a failure, but would be once the loss is allowed.
+  const failed = checkers.includes('acknowledged-writes') ? [...checkers, 'register'] : checkers;
+  const allowing = implied
+    .filter(({ checker }) => failed.includes(checker))
+    .map(({ checker }) => ({ checker, wanted: UNCHECKED }));
+  return [`if the system may do that, add ${formatExpect(allowing)}`];
+}
