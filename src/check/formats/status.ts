@@ -109,8 +109,10 @@ const MISSING_KEY =
 /** Whether the whole error says that the key was not found. A read with such an error has read nothing. */
 export function isMissingKey(error: Json | undefined, key: Json | undefined): boolean {
   if (typeof error === 'object' && error !== null) {
-    // A number beside the texts, as in `{ code: 5, message: 'not found' }`, has another meaning in each protocol.
-    const parts = Object.values(error).filter((part) => typeof part !== 'number');
+    // It may also have the key, and a code of its protocol, as in `{ code: 5, message: 'not found' }`.
+    const isCode = (part: Json): boolean =>
+      typeof part === 'number' && (part < 400 || HTTP_MISSING_CODES.includes(part));
+    const parts = Object.values(error).filter((part) => part !== key && !isCode(part));
     return parts.length > 0 && parts.every((part) => isMissingKey(part, key));
   }
   if (typeof error !== 'string') return false;

@@ -60,5 +60,7 @@ test('an error with fields has read nothing only if each of its texts says so', 
   t.is(judge({ code: 5, message: 'key not found' }), 'broken');
   t.is(judge({ name: 'NotFoundError', message: 'not found' }), 'broken');
   t.is(judge({ code: 'NOT_FOUND', message: 'no leader' }), 'undecided');
+  t.is(judge({ status: 404, message: 'not found', key: 'x' }), 'broken');
+  t.is(judge({ status: 500, message: 'not found' }), 'undecided');
   t.is(judge({ code: 5 }), 'undecided');
 });
