@@ -55,8 +55,8 @@ export function runToIdentify(
   likelyCheckers: readonly (string | undefined)[],
   onPlayed?: (played: Played) => void,
 ): RunVerdicts & { readonly watched: WatchedRun | undefined } {
-  const tracker = likelyCheckers.map((checker) => findTracker(scenario, checker)).find(Boolean);
-  const watched = tracker?.follow(scenario, onPlayed);
+  const explainer = likelyCheckers.map((checker) => findTrailExplainer(scenario, checker)).find(Boolean);
+  const watched = explainer?.follow(scenario, onPlayed);
   const { outcome } = watched ?? playRun(scenario, { onPlayed });
   if (outcome instanceof Error) throw outcome;
   return { ...outcome, watched };
@@ -64,18 +64,18 @@ export function runToIdentify(
 
 /** Simulates the scenario again if the row has a lost write, since `identifyRow` must follow its value. */
 export function replayLoss(scenario: Scenario, { checker, witness }: JudgedRow): WatchedRun | undefined {
-  return witness && findTracker(scenario, checker)?.follow(scenario);
+  return witness && findTrailExplainer(scenario, checker)?.follow(scenario);
 }
 
 export function identifyRow(scenario: Scenario, row: JudgedRow, watched: WatchedRun | undefined): Failure {
   const { checker, verdict, witness } = row;
   const kind = witness?.kind ?? verdict;
-  const tracker = findTracker(scenario, checker);
-  if (witness === undefined || tracker === undefined) {
+  const explainer = findTrailExplainer(scenario, checker);
+  if (witness === undefined || explainer === undefined) {
     const { node, cause, previousCause } = witness ?? {};
     return createFailure({ checker, kind, ...describeProcess(scenario, node), cause, previousCause }, row);
   }
-  const cause = tracker.findCause(must(watched, 'the run of a lost write'), witness);
+  const cause = explainer.findCause(must(watched, 'the run of a lost write'), witness);
   return createFailure({ checker, kind, ...cause }, row);
 }
 
@@ -100,7 +100,7 @@ function createFailure(identity: FailureIdentity, row?: JudgedRow): Failure {
 }
 
 /** Returns the system's explainer, if a failure of this checker needs a trail. */
-function findTracker(scenario: Scenario, checker: string | undefined): Explainer | undefined {
+function findTrailExplainer(scenario: Scenario, checker: string | undefined): Explainer | undefined {
   const explainer = findExplainer(scenario);
   return explainer?.needsTrail(scenario, checker) ? explainer : undefined;
 }
