@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import test, { type ImplementationFn } from 'ava';
-import { findTracer } from '../src/systems/native/find-tracer.ts';
-import { tryFindInstalled } from '../src/systems/servers/recipe.ts';
+import { findTracer } from '../src/tester/services/native/find-tracer.ts';
+import { tryFindInstalled } from '../src/tester/services/servers/recipe.ts';
 
 /** Something that a machine may lack. */
 export interface Need {

@@ -17,7 +17,7 @@ export interface Suite {
 export const SUITES: readonly Suite[] = [
   {
     name: 'race',
-    folders: ['runner/search/race', 'runner/search/explore', 'runner/search/flow'],
+    folders: ['tester/race', 'tester/explore'],
     batchSize: 8,
   },
   {
@@ -32,8 +32,16 @@ export const SUITES: readonly Suite[] = [
     mostlyWaits: true,
   },
   { name: 'package', folders: ['package'], batchSize: 8 },
-  { name: 'programs', folders: ['corpus', 'systems/native', 'systems/servers'], batchSize: 16 },
-  { name: 'services', folders: ['systems/node', 'systems/services', 'systems/transports'], batchSize: 24 },
+  {
+    name: 'programs',
+    folders: ['corpus', 'systems/process', 'tester/services/native', 'tester/services/servers'],
+    batchSize: 16,
+  },
+  {
+    name: 'services',
+    folders: ['tester/services/node', 'tester/services/hosting', 'tester/services/transports'],
+    batchSize: 24,
+  },
   { name: 'browser', folders: ['browser'], batchSize: 8 },
   { name: 'mutants', folders: ['mutants'], batchSize: 8 },
   { name: 'arm64', folders: ['arm64'], batchSize: 100 },

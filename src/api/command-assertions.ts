@@ -1,4 +1,4 @@
-/** The assertions of a Node program that runs as a `command`. `systems/native/assertion-lines.ts` reads them. */
+/** The assertions of a Node program that runs as a `command`. `tester/services/native/assertion-lines.ts` reads them. */
 import { appendFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';

@@ -6,12 +6,12 @@ import type { StoryLine } from '../runner/explain/steps/line.ts';
 import { explainFailure } from '../runner/explain/story.ts';
 import { PLAIN } from '../runner/report/terminal/paint.ts';
 import { formatSteps, wrapText } from '../runner/report/terminal/story.ts';
-import { formatTrafficStory } from '../runner/report/terminal/traffic-story.ts';
 import { createWording } from '../runner/run/create-wording.ts';
 import type { JudgedRow } from '../runner/run/judge.ts';
-import type { ServicesStory } from '../runner/services/tell-services.ts';
 import { CHECKER_NAMES } from '../sim/scenario/expectation.ts';
 import type { TraceEvent } from '../sim/trace/event.ts';
+import type { ServicesStory } from '../tester/services/explain/tell-services.ts';
+import { formatTrafficStory } from '../tester/services/report/traffic-story.ts';
 import type { Check, RunResult } from './result.ts';
 
 /** Target length of an explanation. A longer one would push the test name or stack trace off the screen. */

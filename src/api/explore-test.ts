@@ -1,17 +1,18 @@
 /** Implements `simulate({ faults: 'explore' })`. */
-import { exploreFaults } from '../runner/search/explore/explore-faults.ts';
+
+import { toAimFields } from '../sim/scenario/faults/aimed/entry.ts';
+import { renameHosts } from '../sim/scenario/format/rename-hosts.ts';
+import type { Scenario } from '../sim/scenario/scenario.ts';
+import { nameServiceHosts } from '../sim/scenario/services.ts';
+import type { SimulationOptions } from '../sim/world/simulation-options.ts';
+import { exploreFaults } from '../tester/explore/search/explore-faults.ts';
 import {
   createSurvey,
   summarize,
   type Trial,
   toOptional,
   withTrial,
-} from '../runner/search/explore/trial.ts';
-import { toAimFields } from '../sim/scenario/faults/aimed/entry.ts';
-import { renameHosts } from '../sim/scenario/format/rename-hosts.ts';
-import type { Scenario } from '../sim/scenario/scenario.ts';
-import { nameServiceHosts } from '../sim/scenario/services.ts';
-import type { SimulationOptions } from '../sim/world/simulation-options.ts';
+} from '../tester/explore/search/trial.ts';
 import type { TestRun } from './simulated-world.ts';
 
 /** No clock limits the search, so that a test does the same on every machine. */

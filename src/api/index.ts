@@ -12,19 +12,6 @@ import type { SweepSummary } from './sweep-error.ts';
 export type { Json } from '../base/lib/json.ts';
 export type { EventType, HistoryEvent, ProcessName } from '../check/history/event.ts';
 export type { Verb } from '../check/history/verb.ts';
-export type { Difference } from '../check/races/differences.ts';
-export type { RaceResult } from '../runner/search/race/find-races.ts';
-export type {
-  CutPlan,
-  PairPlan,
-  RaceFinding,
-  RaceOutcome,
-  RaceStatement,
-  TrialPlan,
-} from '../runner/search/race/finding.ts';
-export type { RaceCoverage } from '../runner/search/race/search/coverage.ts';
-export type { RaceGroup } from '../runner/search/race/search/finding-groups.ts';
-export type { RaceDepth, RaceDropReason } from '../runner/search/race/strategies/strategy.ts';
 export type { Answer, ClientRequest, Handlers, NodeContext } from '../sim/scenario/protocol.ts';
 export type {
   RaceActor,
@@ -33,6 +20,19 @@ export type {
   RaceStart,
   RaceStep,
 } from '../sim/scenario/race-schedule.ts';
+export type { Difference } from '../tester/race/check/differences.ts';
+export type { RaceResult } from '../tester/race/find-races.ts';
+export type {
+  CutPlan,
+  PairPlan,
+  RaceFinding,
+  RaceOutcome,
+  RaceStatement,
+  TrialPlan,
+} from '../tester/race/finding.ts';
+export type { RaceCoverage } from '../tester/race/search/coverage.ts';
+export type { RaceGroup } from '../tester/race/search/finding-groups.ts';
+export type { RaceDepth, RaceDropReason } from '../tester/race/strategies/strategy.ts';
 export type {
   Adapter,
   AdapterArgs,
@@ -41,7 +41,7 @@ export type {
   AdapterResult,
   AdapterStep,
   AdapterWrite,
-} from '../systems/node/workload/adapter.ts';
+} from '../tester/services/node/workload/adapter.ts';
 export { always, eventually, settles, sometimes } from './assertions.ts';
 export type { ScenarioSource } from './open.ts';
 export type { RaceOptions, RaceSummary } from './race.ts';

@@ -3,13 +3,13 @@
 import { availableParallelism } from 'node:os';
 import { MAX_SEED } from '../base/lib/random.ts';
 import { badUsage } from '../base/os/user-error.ts';
-import { searchRaces } from '../runner/drive/race-search.ts';
-import { formatRaceFinding, formatRaceSummary, isFailing } from '../runner/report/race.ts';
 import { PLAIN } from '../runner/report/terminal/paint.ts';
 import { AcceptedKeys } from '../runner/search/accepted/accepted-keys.ts';
-import { DEFAULT_BUDGET_MS, type RaceResult } from '../runner/search/race/find-races.ts';
-import { MAX_ALIKE } from '../runner/search/race/search/plan.ts';
-import type { RaceDepth } from '../runner/search/race/strategies/strategy.ts';
+import { DEFAULT_BUDGET_MS, type RaceResult } from '../tester/race/find-races.ts';
+import { searchRaces } from '../tester/race/race-search.ts';
+import { formatRaceFinding, formatRaceSummary, isFailing } from '../tester/race/report/race.ts';
+import { MAX_ALIKE } from '../tester/race/search/plan.ts';
+import type { RaceDepth } from '../tester/race/strategies/strategy.ts';
 import { openScenario, type ScenarioSource } from './open.ts';
 import { rejectUnknownOptions, requireInteger, resolveFolder } from './options.ts';
 

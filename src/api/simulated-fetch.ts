@@ -6,10 +6,10 @@
 import type { Operation, OperationResult } from '../base/model/operation.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';
 import { nameServiceHosts } from '../sim/scenario/services.ts';
-import type { ExternalResponse } from '../systems/node/http/external-request.ts';
-import { encodeHttpRequest } from '../systems/node/http/external-request.ts';
-import { DECOMPRESSORS } from '../systems/node/http/fetch.ts';
-import { DEFAULT_PORT } from '../systems/node/http/store-routes.ts';
+import type { ExternalResponse } from '../tester/services/node/http/external-request.ts';
+import { encodeHttpRequest } from '../tester/services/node/http/external-request.ts';
+import { DECOMPRESSORS } from '../tester/services/node/http/fetch.ts';
+import { DEFAULT_PORT } from '../tester/services/node/http/store-routes.ts';
 
 /** Connects `fetch` to the simulated hosts, which are identified by number. */
 export interface HostConnector {

@@ -2,7 +2,6 @@ import { join } from 'node:path';
 import { catchError } from '../base/lib/attempt.ts';
 import { runInMacrotask } from '../base/os/run-in-macrotask.ts';
 import { recordRun } from '../runner/explain/recording.ts';
-import { formatLeadUp } from '../runner/report/lead-up.ts';
 import { PLAIN } from '../runner/report/terminal/paint.ts';
 import { parseFingerprint } from '../runner/run/failure-identity.ts';
 import { simulate } from '../runner/run/simulate.ts';
@@ -12,6 +11,7 @@ import type { FailureGroup, TestcaseSummary } from '../runner/search/sweep/summa
 import { readYaml } from '../sim/scenario/file/yaml-text.ts';
 import { isGoal } from '../sim/scenario/goal.ts';
 import { CustomProtocolError } from '../systems/sandbox/custom-protocol-error.ts';
+import { formatLeadUp } from '../tester/services/report/lead-up.ts';
 import { formatFailureEvents } from './explain.ts';
 import { DEFAULT_FILE_NAME, type OpenedScenario, openScenario } from './open.ts';
 import type { Scenario } from './scenario.ts';

@@ -2,12 +2,12 @@
 import { availableParallelism } from 'node:os';
 import { must } from '../base/lib/assert.ts';
 import { MAX_DURATION_MS, parseDuration } from '../base/os/parse-number.ts';
-import { measureBaselines } from '../runner/drive/measure-baselines.ts';
 import { sweepAndShrink } from '../runner/drive/sweep-and-shrink.ts';
 import { simulate } from '../runner/run/simulate.ts';
 import { defaultSeeds, MAX_WORKERS } from '../runner/search/sweep/bounds.ts';
 import { formatRepeatWarning } from '../runner/search/sweep/summary.ts';
 import { CustomProtocolError } from '../systems/sandbox/custom-protocol-error.ts';
+import { measureBaselines } from '../tester/workers/measure-baselines.ts';
 import { checkDeterministic } from './in-process-protocol.ts';
 import { type OpenedScenario, openScenario, type ScenarioSource } from './open.ts';
 import { parseSeeds, rejectUnknownOptions, requireInteger, resolveFolder } from './options.ts';

@@ -1,7 +1,7 @@
 import { dirname } from 'node:path';
 import test, { type ExecutionContext } from 'ava';
 import { simulate } from '../../src/api/index.ts';
-import { runProject, writeProject } from '../systems/services/run-project.ts';
+import { runProject, writeProject } from '../tester/services/hosting/run-project.ts';
 
 const FILES = {
   'app.js':

@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
 import { must } from '../../src/base/lib/assert.ts';
-import { APPS } from '../runner/search/race/apps.ts';
-import { searchForReal } from '../runner/search/race/recordings.ts';
+import { APPS } from '../tester/race/apps.ts';
+import { searchForReal } from '../tester/race/recordings.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 
 function runTestcase(file: string): { status: number | null; output: string; digest: string | undefined } {

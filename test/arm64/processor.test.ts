@@ -3,9 +3,9 @@ import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
-import { runIn } from '../systems/native/files/run-command.ts';
-import { loadVariants, runFromSnapshot } from '../systems/native/snapshot/runs.ts';
-import { compile } from '../systems/native/tracer/record-program.ts';
+import { runIn } from '../tester/services/native/files/run-command.ts';
+import { loadVariants, runFromSnapshot } from '../tester/services/native/snapshot/runs.ts';
+import { compile } from '../tester/services/native/tracer/record-program.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 
 const script = 'for name in processor old-kernel; do cc -w -O1 -pthread -o "$OUT/$name" "$0/$name.c"; done';

@@ -1,5 +1,5 @@
-import { findTracer } from '../../src/systems/native/find-tracer.ts';
-import { startTraced } from '../systems/native/tracer/record-program.ts';
+import { findTracer } from '../../src/tester/services/native/find-tracer.ts';
+import { startTraced } from '../tester/services/native/tracer/record-program.ts';
 import { type Figure, median, millisOf, spread } from './measure.ts';
 
 const ROUNDS = 7;

@@ -2,9 +2,9 @@
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { assert } from '../../src/base/lib/assert.ts';
-import type { StoreTable } from '../../src/runner/report/grade/report.ts';
-import { loadTestcase } from '../../src/runner/services/load.ts';
 import { measureSize } from '../../src/runner/shrink/size.ts';
+import type { StoreTable } from '../../src/tester/grade/report/report.ts';
+import { loadTestcase } from '../../src/tester/load.ts';
 import { runApplication } from '../cli/application.ts';
 import {
   compileRaft,

@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { readScenarioFile } from '../../src/runner/open/parse/scenario-file.ts';
 import { runAndJudge } from '../../src/runner/run/judge-run.ts';
-import { findTracer } from '../../src/systems/native/find-tracer.ts';
-import { CommandRunner } from '../../src/systems/native/program-runner.ts';
-import { CORRECT_NODES } from '../systems/native/correct-nodes.ts';
+import { findTracer } from '../../src/tester/services/native/find-tracer.ts';
+import { CommandRunner } from '../../src/tester/services/native/program-runner.ts';
+import { CORRECT_NODES } from '../tester/services/native/correct-nodes.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import { type Figure, median, millisOf, spread } from './measure.ts';
 

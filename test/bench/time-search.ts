@@ -2,8 +2,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import type { GradeReport } from '../../src/runner/report/grade/report.ts';
 import { readJournal } from '../../src/runner/search/sweep/journal.ts';
+import type { GradeReport } from '../../src/tester/grade/report/report.ts';
 import { startCounted } from './counted-command.ts';
 
 export type Outcome =

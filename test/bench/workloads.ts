@@ -1,4 +1,4 @@
-import { CORRECT_NODES, playWorkload } from '../systems/native/correct-nodes.ts';
+import { CORRECT_NODES, playWorkload } from '../tester/services/native/correct-nodes.ts';
 import type { Figure } from './measure.ts';
 
 const SEEDS = 200;

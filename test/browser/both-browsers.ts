@@ -4,7 +4,7 @@
  */
 import test, { type ExecutionContext } from 'ava';
 import { type Browser, type LaunchOptions, launch, type Page } from 'puppeteer-core';
-import { tryFindInstalled } from '../../src/systems/servers/recipe.ts';
+import { tryFindInstalled } from '../../src/tester/services/servers/recipe.ts';
 import { needs } from '../needs.ts';
 import { browserPath } from './chromium.ts';
 

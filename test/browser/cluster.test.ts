@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { runInMacrotask } from '../../src/base/os/run-in-macrotask.ts';
 import { runAndWriteReport } from '../../src/cli/run/write-run-report.ts';
-import { MARKUP } from '../runner/report/recording/services/example-run.ts';
-import { CLUSTER_FILES, formatCluster, loadCluster } from '../systems/services/small-cluster.ts';
+import { CLUSTER_FILES, formatCluster, loadCluster } from '../tester/services/hosting/small-cluster.ts';
+import { MARKUP } from '../tester/services/recording/example-run.ts';
 import { axe, barriers } from './barriers.ts';
 import { inBrowser, openAt } from './page.ts';
 

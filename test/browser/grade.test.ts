@@ -2,8 +2,8 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { temporaryFolder } from '../cli/application.ts';
 import { follow } from '../cli/follow.ts';
-import { formatStoreScenario, LOG_STORE } from '../runner/search/grade/stores.ts';
 import { IS_SOAK } from '../soak.ts';
+import { formatStoreScenario, LOG_STORE } from '../tester/grade/search/stores.ts';
 import { axe, barriers } from './barriers.ts';
 import { inBrowser, openAt } from './page.ts';
 

@@ -3,12 +3,12 @@ import { join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 import type { ExecutionContext } from 'ava';
 import type { Page } from 'playwright-core';
-import { listSteps } from '../../src/runner/explain/traffic/steps.ts';
-import { formatServicesPage } from '../../src/runner/report/html/services-page.ts';
 import { pageParts } from '../../src/runner/report/pages/page-parts.ts';
-import type { ServicesRun } from '../../src/runner/report/recording/services/services-run.ts';
+import { listSteps } from '../../src/tester/services/explain/traffic/steps.ts';
+import type { ServicesRun } from '../../src/tester/services/recording/services-run.ts';
+import { formatServicesPage } from '../../src/tester/services/report/services-page.ts';
 import { temporaryFolder } from '../cli/application.ts';
-import { createExampleRun, MARKUP } from '../runner/report/recording/services/example-run.ts';
+import { createExampleRun, MARKUP } from '../tester/services/recording/example-run.ts';
 import { axe, barriers } from './barriers.ts';
 import { inBrowser, openAt } from './page.ts';
 

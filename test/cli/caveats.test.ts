@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import test from 'ava';
 import { IS_SOAK } from '../soak.ts';
-import { writeProject } from '../systems/services/run-project.ts';
-import { formatServer, PLAIN, REQUESTS } from '../systems/transports/line-store.ts';
+import { writeProject } from '../tester/services/hosting/run-project.ts';
+import { formatServer, PLAIN, REQUESTS } from '../tester/services/transports/line-store.ts';
 import { runApplication } from './application.ts';
 
 const SCENARIO = `services: { db: { file: store.js, port: 80 } }

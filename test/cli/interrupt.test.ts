@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { attempt } from '../../src/base/lib/attempt.ts';
 import { needs, TRACER } from '../needs.ts';
 import { freePorts } from '../store/server/running.ts';
-import { writeProject } from '../systems/compose/project.ts';
+import { writeProject } from '../tester/init/project.ts';
 import { application } from './application.ts';
 
 const SERVER = `let count = 0;

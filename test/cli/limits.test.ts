@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import test from 'ava';
-import { writeProject } from '../systems/compose/project.ts';
+import { writeProject } from '../tester/init/project.ts';
 import { application } from './application.ts';
 import { OVERSIZED_INPUTS } from './oversized-inputs.ts';
 

@@ -1,6 +1,6 @@
 import test from 'ava';
-import type { ServicesRun } from '../../src/runner/report/recording/services/services-run.ts';
-import { saveFinding, startUntil } from '../runner/search/race/counter.ts';
+import type { ServicesRun } from '../../src/tester/services/recording/services-run.ts';
+import { saveFinding, startUntil } from '../tester/race/counter.ts';
 
 test('play serves the run of a finding', async (t) => {
   const { getOutput } = await startUntil(

@@ -6,7 +6,7 @@ import { inflateRawSync } from 'node:zlib';
 import type { ExecutionContext } from 'ava';
 import { escapeText } from '../../src/runner/report/html/escape.ts';
 import { needs, TRACER } from '../needs.ts';
-import { writeProject } from '../systems/compose/project.ts';
+import { writeProject } from '../tester/init/project.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import { runApplication } from './application.ts';
 

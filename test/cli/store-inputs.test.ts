@@ -2,8 +2,8 @@ import { chmodSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
 import { IS_SOAK } from '../soak.ts';
-import { writeProject } from '../systems/compose/project.ts';
-import { testTraced } from '../systems/services/run-project.ts';
+import { writeProject } from '../tester/init/project.ts';
+import { testTraced } from '../tester/services/hosting/run-project.ts';
 import { filesIn, runApplication, runShell } from './application.ts';
 
 /** It keeps its values only in memory, and prints all that it was given, in colour. */

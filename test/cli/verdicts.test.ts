@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
-import { SERVE } from '../runner/search/grade/stores.ts';
+import { SERVE } from '../tester/grade/search/stores.ts';
 import { temporaryFolder } from './application.ts';
 import { follow } from './follow.ts';
 

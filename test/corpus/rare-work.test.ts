@@ -3,12 +3,12 @@ import { appendFileSync, readFileSync, realpathSync, writeFileSync } from 'node:
 import { dirname, join } from 'node:path';
 import test from 'ava';
 import { runInMacrotask } from '../../src/base/os/run-in-macrotask.ts';
-import { findTimers } from '../../src/runner/baseline/find-timers.ts';
 import { dropSnapshots } from '../../src/runner/run/snapshots.ts';
-import { diagnose } from '../../src/runner/search/grade/diagnose.ts';
-import { runGraded } from '../../src/runner/search/grade/graded-run.ts';
-import { loadTestcase } from '../../src/runner/services/load.ts';
 import { createCrashPoint } from '../../src/sim/nemesis/tried-points.ts';
+import { diagnose } from '../../src/tester/grade/search/diagnose.ts';
+import { runGraded } from '../../src/tester/grade/search/graded-run.ts';
+import { loadTestcase } from '../../src/tester/load.ts';
+import { findTimers } from '../../src/tester/services/baseline/find-timers.ts';
 import { temporaryFolder } from '../cli/application.ts';
 import { needs, TRACER } from '../needs.ts';
 import { toCall } from '../sim/nemesis/mock-cluster.ts';

@@ -2,10 +2,10 @@ import { readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
 import { dropSnapshots } from '../../src/runner/run/snapshots.ts';
-import { loadTestcase } from '../../src/runner/services/load.ts';
+import { loadTestcase } from '../../src/tester/load.ts';
 import { temporaryFolder } from '../cli/application.ts';
 import { needs, TRACER } from '../needs.ts';
-import { runFirstOfRow } from '../runner/search/grade/run-row.ts';
+import { runFirstOfRow } from '../tester/grade/search/run-row.ts';
 import { EDITS } from './edits.ts';
 import { CORPUS_FOLDER, installStore, writeScenario } from './stores.ts';
 

@@ -4,7 +4,7 @@ import test from 'ava';
 import { runInMacrotask } from '../../src/base/os/run-in-macrotask.ts';
 import { runAndJudge } from '../../src/runner/run/judge-run.ts';
 import { dropSnapshots } from '../../src/runner/run/snapshots.ts';
-import { loadTestcase } from '../../src/runner/services/load.ts';
+import { loadTestcase } from '../../src/tester/load.ts';
 import { temporaryFolder } from '../cli/application.ts';
 import { needs, TRACER } from '../needs.ts';
 import { IS_SOAK } from '../soak.ts';

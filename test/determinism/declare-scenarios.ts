@@ -5,12 +5,12 @@ import { runInMacrotask } from '../../src/base/os/run-in-macrotask.ts';
 import { findTestcases } from '../../src/runner/open/find.ts';
 import { testcaseName } from '../../src/runner/open/testcase-name.ts';
 import { judgeRun } from '../../src/runner/run/judge-run.ts';
-import { loadTestcase } from '../../src/runner/services/load.ts';
+import { loadTestcase } from '../../src/tester/load.ts';
 import { type Need, needs, TRACER } from '../needs.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 
 /**
- * Those of real databases run in `test/systems/servers`. Whether git passes depends on its version, so only its guide
+ * Those of real databases run in `test/tester/services/servers`. Whether git passes depends on its version, so only its guide
  * runs it, without faults.
  */
 const scenarios = findTestcases([join(repositoryRoot, 'testcases')], ['.yaml', '.yml']).filter(

@@ -1,4 +1,4 @@
-import '../systems/servers/installed.ts';
+import '../tester/services/servers/installed.ts';
 import { declareScenarios } from './declare-scenarios.ts';
 
 declareScenarios({ withPrograms: true });

@@ -28,7 +28,9 @@ test('no subfolder of a top folder imports itself by way of others', (t) => {
 });
 
 test('no folder of a search or an explanation imports itself by way of others', (t) => {
-  const sources = [...sourcesUnder('src/runner/search'), ...sourcesUnder('src/runner/explain')];
+  const sources = ['src/runner/search', 'src/runner/explain', 'src/tester/services/explain'].flatMap(
+    (folder) => sourcesUnder(folder),
+  );
   t.deepEqual(
     circlesAmong(sources, (file) => file.split('/').slice(0, 4).join('/')),
     [],

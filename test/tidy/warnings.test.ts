@@ -41,7 +41,7 @@ const REASONS = {
   'check/recovery/panics.ts': [
     ['excused', 'a server may stop on a fault that it cannot handle, and `recovery` demands its return'],
   ],
-  'cli/explore/explore-services.ts': [['does not promise', ASKED]],
+  'cli/tester/explore-services.ts': [['does not promise', ASKED]],
   'cli/parse-set.ts': [
     ["Orrery's own", TOOL],
     ['is older than', TOOL],
@@ -56,16 +56,16 @@ const REASONS = {
     ['the workers of --queue', TOOL],
     ['before --resume', TOOL],
   ],
-  'runner/drive/grade-findings.ts': [
+  'tester/grade/grade-findings.ts': [
     ['was damaged', 'the rows still run in full, as in a first grading'],
     ['is missing, damaged', 'the rows still run in full, as in a first grading'],
   ],
-  'runner/drive/grade-search.ts': [['was interrupted', NO_PASS]],
-  'runner/drive/read-finding.ts': [
+  'tester/grade/grade-search.ts': [['was interrupted', NO_PASS]],
+  'tester/grade/read-finding.ts': [
     ['are not repeated', 'the scenario no longer promises those faults'],
     ['only the shrunk faults', 'the shrunk faults have shown the failure too'],
   ],
-  'runner/open/open-run.ts': [
+  'cli/open-run.ts': [
     ['is a run on real processes', TOOL],
     ['simulating the same faults', TOOL],
     ['differs from the saved one', TOOL],
@@ -78,11 +78,11 @@ const REASONS = {
   'runner/open/run-plan.ts': [
     ['listBaselineRemarks', 'it describes the baseline, whose failures and doubts are verdicts of each run'],
   ],
-  'runner/open/stores.ts': [
+  'tester/grade/stores.ts': [
     ['only the *.conf files', TOOL],
     ['is left out', TOOL],
   ],
-  'runner/report/grade/report.ts': [
+  'tester/grade/report/report.ts': [
     [
       'describeCrashPoints',
       'the points of a program have no bound, so a row tries as many as its budget allows',
@@ -117,21 +117,21 @@ const REASONS = {
       'the run has passed under each meaning of the response, or the meaning is a usual one',
     ],
   ],
-  'runner/search/grade/aim-faults.ts': [
+  'tester/grade/search/aim-faults.ts': [
     ['NO_TIME', SPARE],
     ['NO_TIME', SPARE],
     ['NO_MOMENT', SPARE],
   ],
-  'runner/search/grade/grade-store.ts': [
+  'tester/grade/search/grade-store.ts': [
     ['NO_FAILOVER', 'a store may have a fixed leader, and `recovery` still demands its return'],
     ['deletes were not tested', SCOPE],
     ['has no bursts', ASKED],
     ['two different runs', 'both runs were checked; only their replay is in doubt'],
   ],
-  'runner/search/grade/standbys.ts': [
+  'tester/grade/search/standbys.ts': [
     ['standby', 'a standby opens its port when it is promoted, as another run has seen'],
   ],
-  'sim/kernel/kernel.ts': [
+  'tester/services/kernel/kernel.ts': [
     ['where nobody listens', REAL],
     ['without talking to any service', 'a client may only test itself, and its status is its verdict'],
     ['which no service has', REAL],
@@ -150,40 +150,40 @@ const REASONS = {
     ['POINTS_REMARK', SETTING],
     ['listSettingRemarks', SETTING],
   ],
-  'systems/native/command-process.ts': [
+  'tester/services/native/command-process.ts': [
     [
       'toText(bytes)',
       'the tracer names a limit of the simulation under which the program goes on; a refused call is undecided',
     ],
     ['which is read-only', REAL],
   ],
-  'systems/native/program-log.ts': [
+  'tester/services/native/program-log.ts': [
     ['fallback', 'other file systems refuse the feature too, and the fallback is checked'],
     ['busy loop', 'a real scheduler may choose the same order'],
   ],
-  'systems/servers/tls/offer.ts': [['gets no TLS', REAL]],
-  'systems/services/missed-fault.ts': [
+  'tester/services/servers/tls/offer.ts': [['gets no TLS', REAL]],
+  'tester/services/hosting/missed-fault.ts': [
     ['warned', 'rounds try many places, and a fix may remove that of a finding; a listed fault is undecided'],
   ],
-  'systems/services/monitor/hang-judge.ts': [
+  'tester/services/hosting/monitor/hang-judge.ts': [
     [
       "'warned', text }",
       'a request may wait for a host that never returns; with `no-hang` the run is undecided',
     ],
     ['request.describe', 'a long poll looks the same; with `no-hang` the run fails'],
   ],
-  'systems/services/operator/operator.ts': [
+  'tester/services/hosting/operator/operator.ts': [
     ['changed no file', 'a repair or a compaction may find nothing to do'],
     ['JOIN', 'a cluster may refuse a change of members during a fault; its other members are checked'],
   ],
-  'systems/services/restart-timer.ts': [
+  'tester/services/hosting/restart-timer.ts': [
     ['restart', '`no-panic` judges the cause of the exit, and `recovery` the return'],
     ["'warned', text }", 'the adapter is no part of the store, and its open operations count as unknown'],
   ],
-  'systems/services/workload/untested.ts': [
+  'tester/services/hosting/workload/untested.ts': [
     ['has not sent', 'the scenario ends first; without a read after the last fault, the run is undecided'],
   ],
-  'systems/transports/template-transport.ts': [
+  'tester/services/transports/template-transport.ts': [
     ['its outcome is unknown', UNKNOWN],
     ['RESEND_WARNING', 'the repetition may really have taken effect, and is in the history'],
   ],

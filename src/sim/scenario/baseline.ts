@@ -1,4 +1,4 @@
-/** What a run without faults has shown of a cluster. All seeds share it, and `runner/baseline` measures it. */
+/** What a run without faults has shown of a cluster. All seeds share it, and `tester/services/baseline` measures it. */
 
 import type { ErrorCause } from '../../base/lib/error-cause.ts';
 import type { Caveat } from '../../base/model/caveat.ts';

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { constants } from 'node:os';
 import { basename } from 'node:path';
-import { formatSignal } from '../native/signal-names.ts';
+import { formatSignal } from '../process/signal-names.ts';
 
 export const LIMITS = { memoryGib: 2, frameworkCpuSeconds: 30, fileMib: 256, logMib: 128 };
 export const LIMIT_VARIABLES = {

@@ -1,6 +1,6 @@
 import type { ErrorCause } from '../../base/lib/error-cause.ts';
 import { removeTerminalCodes } from '../../base/lib/terminal-codes.ts';
-import type { RefusedCall } from '../../sim/kernel/refused-call.ts';
+import type { RefusedCall } from '../../sim/trace/refused-call.ts';
 
 /** What is known about an error besides its text. */
 export interface ErrorFacts extends ErrorCause {

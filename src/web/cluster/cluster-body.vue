@@ -3,9 +3,9 @@
 // The slot holds what is said about the run.
 
 import { ref } from 'vue';
-import type { ClusterRun } from '../../runner/report/recording/services/cluster-run.ts';
-import { formatServicesHeadline } from '../../runner/report/recording/services/headline.ts';
-import type { ServicesRun } from '../../runner/report/recording/services/services-run.ts';
+import type { ClusterRun } from '../../tester/services/recording/cluster-run.ts';
+import { formatServicesHeadline } from '../../tester/services/recording/headline.ts';
+import type { ServicesRun } from '../../tester/services/recording/services-run.ts';
 import LegibleText from '../style/legible-text.vue';
 import ClusterTimeline from './cluster-timeline.vue';
 import { ClusterView } from './cluster-view.ts';

@@ -1,8 +1,8 @@
 /** Paints a cluster against time. From the top: the faults, the latency of each operation, and a lane for each host. */
 
-import type { HostCondition } from '../../runner/explain/trail/periods.ts';
-import type { FileFate } from '../../runner/explain/trail/sighting.ts';
-import type { ClusterRun } from '../../runner/report/recording/services/cluster-run.ts';
+import type { HostCondition } from '../../tester/services/explain/trail/periods.ts';
+import type { FileFate } from '../../tester/services/explain/trail/sighting.ts';
+import type { ClusterRun } from '../../tester/services/recording/cluster-run.ts';
 import { listAxisTicks, type TimeRange } from '../player/time-range.ts';
 import { Palette } from '../style/palette.ts';
 

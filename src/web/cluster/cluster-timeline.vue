@@ -2,7 +2,7 @@
 // The faults, operations and hosts against time, with their legend. A click selects a moment.
 
 import { computed, ref, watch } from 'vue';
-import type { ClusterRun } from '../../runner/report/recording/services/cluster-run.ts';
+import type { ClusterRun } from '../../tester/services/recording/cluster-run.ts';
 import { useTimeZoom } from '../band/use-time-zoom.ts';
 import { useCanvas } from '../style/use-canvas.ts';
 import { ClusterPainter, CONDITIONS, LABEL_WIDTH, OUTCOME_COLORS } from './cluster-painter.ts';

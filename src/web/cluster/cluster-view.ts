@@ -1,6 +1,6 @@
 import { ref, shallowRef } from 'vue';
-import type { ClusterRun } from '../../runner/report/recording/services/cluster-run.ts';
-import type { ServicesRun } from '../../runner/report/recording/services/services-run.ts';
+import type { ClusterRun } from '../../tester/services/recording/cluster-run.ts';
+import type { ServicesRun } from '../../tester/services/recording/services-run.ts';
 import type { TimeView } from '../band/use-time-zoom.ts';
 import {
   clampView,

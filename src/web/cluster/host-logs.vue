@@ -4,7 +4,7 @@
 import { useVirtualizer } from '@tanstack/vue-virtual';
 import { computed, onMounted, ref, watch } from 'vue';
 import { findPartitionPoint } from '../../base/lib/lower-bound.ts';
-import type { ClusterRun } from '../../runner/report/recording/services/cluster-run.ts';
+import type { ClusterRun } from '../../tester/services/recording/cluster-run.ts';
 import LegibleText from '../style/legible-text.vue';
 
 const LINE_HEIGHT = 19;

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // Root component of `report.html` for a run of services. It cannot run anything, so it offers commands.
 
-import type { ServicesRun } from '../../runner/report/recording/services/services-run.ts';
+import type { ServicesRun } from '../../tester/services/recording/services-run.ts';
 import ServicesPage from '../services/services-page.vue';
 import OddsPanel from './odds-panel.vue';
 import { appendChangeFlag, type RunMetadata } from './run-metadata.ts';

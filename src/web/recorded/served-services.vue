@@ -4,7 +4,7 @@
 
 import { computed, ref, shallowRef } from 'vue';
 import type { ScenarioChange } from '../../runner/report/recording/change.ts';
-import type { ServicesRun } from '../../runner/report/recording/services/services-run.ts';
+import type { ServicesRun } from '../../tester/services/recording/services-run.ts';
 import { useWindowEvent } from '../controls/use-window-event.ts';
 import { formatFragment, parseFragment } from '../link/fragment.ts';
 import ServicesPage from '../services/services-page.vue';

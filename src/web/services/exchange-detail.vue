@@ -2,8 +2,8 @@
 // A statement with its parameters and rows, or an HTTP request with its response. The slot is for its source.
 
 import { computed } from 'vue';
-import type { TimedExchange } from '../../runner/explain/traffic/run-traffic.ts';
-import type { DataAccess } from '../../sim/traffic/exchange.ts';
+import type { TimedExchange } from '../../tester/services/explain/traffic/run-traffic.ts';
+import type { DataAccess } from '../../tester/services/traffic/exchange.ts';
 import LegibleText from '../style/legible-text.vue';
 import FieldList from './field-list.vue';
 import TextBlock from './text-block.vue';

@@ -3,9 +3,9 @@
  * faults; a track for each lane that is shown side by side; thin tracks for all other lanes.
  */
 
-import { getLastMoment } from '../../runner/explain/traffic/lanes.ts';
-import type { Lane } from '../../runner/explain/traffic/run-traffic.ts';
-import type { Step } from '../../runner/explain/traffic/steps.ts';
+import { getLastMoment } from '../../tester/services/explain/traffic/lanes.ts';
+import type { Lane } from '../../tester/services/explain/traffic/run-traffic.ts';
+import type { Step } from '../../tester/services/explain/traffic/steps.ts';
 import { listAxisTicks, type TimeRange } from '../player/time-range.ts';
 import { makeLegible } from '../style/legible.ts';
 import { Palette } from '../style/palette.ts';

@@ -2,7 +2,7 @@
 // What the testcase is for, and what its checkers have found.
 
 import { computed } from 'vue';
-import { type ServicesRun, VERDICT_WORDS } from '../../runner/report/recording/services/services-run.ts';
+import { type ServicesRun, VERDICT_WORDS } from '../../tester/services/recording/services-run.ts';
 import LegibleText from '../style/legible-text.vue';
 import FieldList from './field-list.vue';
 

@@ -2,7 +2,7 @@
 // The page of a run of services: its header, and the run as a cluster or by its requests.
 // The slot `actions` is for buttons in the header, and `about` for more about the run.
 
-import { type ServicesRun, VERDICT_WORDS } from '../../runner/report/recording/services/services-run.ts';
+import { type ServicesRun, VERDICT_WORDS } from '../../tester/services/recording/services-run.ts';
 import ClusterBody from '../cluster/cluster-body.vue';
 import ThemeButton from '../controls/theme-button.vue';
 import LegibleText from '../style/legible-text.vue';

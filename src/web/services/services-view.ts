@@ -1,10 +1,10 @@
 import { computed, type InjectionKey, inject, ref, shallowRef } from 'vue';
 import { must } from '../../base/lib/assert.ts';
 import { findPartitionPoint } from '../../base/lib/lower-bound.ts';
-import type { Lane } from '../../runner/explain/traffic/run-traffic.ts';
-import { foldSteps, type StepRow, selectSteps } from '../../runner/explain/traffic/select-steps.ts';
-import { listSteps, type Step } from '../../runner/explain/traffic/steps.ts';
-import type { ServicesRun } from '../../runner/report/recording/services/services-run.ts';
+import type { Lane } from '../../tester/services/explain/traffic/run-traffic.ts';
+import { foldSteps, type StepRow, selectSteps } from '../../tester/services/explain/traffic/select-steps.ts';
+import { listSteps, type Step } from '../../tester/services/explain/traffic/steps.ts';
+import type { ServicesRun } from '../../tester/services/recording/services-run.ts';
 import type { TimeView } from '../band/use-time-zoom.ts';
 import { clampView, followTime, type TimeRange, viewAround, zoomView } from '../player/time-range.ts';
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // One step in short: what was sent, what came back, and from which line.
 
-import type { Step } from '../../runner/explain/traffic/steps.ts';
+import type { Step } from '../../tester/services/explain/traffic/steps.ts';
 import LegibleText from '../style/legible-text.vue';
 
 defineProps<{ step: Step }>();

@@ -3,7 +3,7 @@
 
 import { computed } from 'vue';
 import { findPartitionPoint } from '../../base/lib/lower-bound.ts';
-import type { Step } from '../../runner/explain/traffic/steps.ts';
+import type { Step } from '../../tester/services/explain/traffic/steps.ts';
 import LegibleText from '../style/legible-text.vue';
 import ExchangeDetail from './exchange-detail.vue';
 import FieldList from './field-list.vue';

@@ -4,7 +4,7 @@
 import { useVirtualizer } from '@tanstack/vue-virtual';
 import { computed, onMounted, ref, watch } from 'vue';
 import { findPartitionPoint } from '../../base/lib/lower-bound.ts';
-import type { Step } from '../../runner/explain/traffic/steps.ts';
+import type { Step } from '../../tester/services/explain/traffic/steps.ts';
 import LegibleText from '../style/legible-text.vue';
 import { useRedraw } from '../style/use-canvas.ts';
 import LaneName from './lane-name.vue';

@@ -3,8 +3,8 @@
 // The slot is for more about the run.
 
 import { provide, ref, watch } from 'vue';
-import { formatServicesHeadline } from '../../runner/report/recording/services/headline.ts';
-import type { ServicesRun } from '../../runner/report/recording/services/services-run.ts';
+import { formatServicesHeadline } from '../../tester/services/recording/headline.ts';
+import type { ServicesRun } from '../../tester/services/recording/services-run.ts';
 import LegibleText from '../style/legible-text.vue';
 import FindingConclusion from './finding-conclusion.vue';
 import LaneName from './lane-name.vue';

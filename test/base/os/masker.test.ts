@@ -1,6 +1,6 @@
 import test from 'ava';
 import { Masker, maskLabelled } from '../../../src/base/os/masker.ts';
-import { listSecretParts, listSecrets } from '../../../src/systems/services/load/list-secrets.ts';
+import { listSecretParts, listSecrets } from '../../../src/tester/services/load/list-secrets.ts';
 
 test('a value that is labelled as a secret is masked', (t) => {
   for (const form of [

@@ -3,7 +3,7 @@
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
 import { playSimulation } from '../../../src/runner/run/simulation.ts';
 import { createRecorder } from '../../../src/runner/run/trace.ts';
-import { loadTestcase } from '../../../src/runner/services/load.ts';
+import { loadTestcase } from '../../../src/tester/load.ts';
 
 const [file = '', seeds] = process.argv.slice(2);
 const { build } = loadTestcase(file);

@@ -2,7 +2,7 @@
 
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
 import { simulate } from '../../../src/runner/run/simulate.ts';
-import { loadTestcase } from '../../../src/runner/services/load.ts';
+import { loadTestcase } from '../../../src/tester/load.ts';
 
 const [file = '', count] = process.argv.slice(2);
 const runs = Number(count);

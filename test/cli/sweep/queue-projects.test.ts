@@ -9,7 +9,7 @@ import { Broker } from '../../../src/runner/search/sweep/queue/broker.ts';
 import { SweepRegistry } from '../../../src/runner/search/sweep/queue/sweep-registry.ts';
 import { needs, TRACER } from '../../needs.ts';
 import { redisFor } from '../../runner/search/sweep/redis-server.ts';
-import { writeProject } from '../../systems/services/run-project.ts';
+import { writeProject } from '../../tester/services/hosting/run-project.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 import { application } from '../application.ts';
 import { follow } from '../follow.ts';

@@ -8,7 +8,7 @@ import { compareText } from '../../../src/base/lib/order.ts';
 import { temporaryFolder } from '../../cli/application.ts';
 import { needs, TRACER } from '../../needs.ts';
 import { IS_SOAK } from '../../soak.ts';
-import { runIn } from '../../systems/native/files/run-command.ts';
+import { runIn } from '../../tester/services/native/files/run-command.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 import { describeEngine, ENGINES, type Engine, formatPattern, installEngine } from './engines.ts';
 import { NEEDED_SYNCS, type NeededSync, type SyncClass, UNNEEDED_SYNCS } from './syncs.ts';

@@ -4,11 +4,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'ava';
 import { dropSnapshots } from '../../../src/runner/run/snapshots.ts';
-import { loadTestcase } from '../../../src/runner/services/load.ts';
+import { loadTestcase } from '../../../src/tester/load.ts';
 import { application } from '../../cli/application.ts';
 import { needs, TRACER } from '../../needs.ts';
-import { runFirstOfRow } from '../../runner/search/grade/run-row.ts';
 import { IS_SOAK } from '../../soak.ts';
+import { runFirstOfRow } from '../../tester/grade/search/run-row.ts';
 import { writeRaftScenario } from './raft-store.ts';
 
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'orrery-raft-')));

@@ -1,4 +1,4 @@
-import { RULES } from '../../../src/check/races/rules.ts';
+import { RULES } from '../../../src/tester/race/check/rules.ts';
 import { code, plain, table } from './table.ts';
 
 export function raceRuleTable(): string {

@@ -15,14 +15,14 @@ const CHECKERS = [
   ...list('check', 'deliberate-panic'),
 ];
 const CELLS = list(
-  'runner/search/grade',
+  'tester/grade/search',
   'cells cause-rules count-refusals earlier-cause survived verdicts run-order advice report rare-runs evidence.slow',
 );
 const RUNS = list(
-  'runner/search/grade',
+  'tester/grade/search',
   'graded-run.services standbys.services diagnose.services saved-findings.services',
 );
-const FAULTS = [...list('sim/nemesis', 'scripts mixed-rounds'), ...list('runner/search/grade', 'row-faults')];
+const FAULTS = [...list('sim/nemesis', 'scripts mixed-rounds'), ...list('tester/grade/search', 'row-faults')];
 const PINNED = list('sim/nemesis', 'pinned-acts');
 
 /** By the start of a path. The likeliest group comes first. */
@@ -30,13 +30,15 @@ const GUARDS = {
   'src/check/recovery/': [CHECKERS, RUNS],
   'src/runner/run/': [
     RUNS,
-    list('runner', 'run/judge baseline/panics.services'),
-    list('systems/services', 'recovery'),
+    [...list('runner/run', 'judge'), ...list('tester/services/baseline', 'panics.services')],
+    list('tester/services/hosting', 'recovery'),
   ],
-  'src/runner/': [CELLS, RUNS, FAULTS, PINNED],
+  'src/tester/grade/': [CELLS, RUNS, FAULTS, PINNED],
   'src/sim/nemesis/': [FAULTS, CELLS, PINNED],
   'src/sim/scenario/rounds/': [FAULTS, CELLS, PINNED],
-  'src/sim/kernel/disk/': [filesUnder('test/sim/kernel/disk').filter((file) => file.endsWith('.test.ts'))],
+  'src/tester/services/kernel/disk/': [
+    filesUnder('test/tester/services/kernel/disk').filter((file) => file.endsWith('.test.ts')),
+  ],
   'src/store/own/': [list('store/own', 'end-state.slow')],
 };
 

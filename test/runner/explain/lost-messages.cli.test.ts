@@ -1,7 +1,7 @@
 import { dirname } from 'node:path';
 import test from 'ava';
 import { runApplication } from '../../cli/application.ts';
-import { writeProject } from '../../systems/services/run-project.ts';
+import { writeProject } from '../../tester/services/hosting/run-project.ts';
 
 /** It sends each write once, among many heartbeats. */
 const PROTOCOL = `export default (node) => {

@@ -4,7 +4,7 @@ import { ActFormatter } from '../../../src/runner/report/terminal/act-formatter.
 import { PLAIN } from '../../../src/runner/report/terminal/paint.ts';
 import type { RareEvent } from '../../../src/sim/trace/event.ts';
 import { NODE_WORDING } from '../../../src/sim/trace/format/wording.ts';
-import { formatCluster, loadCluster } from '../../systems/services/small-cluster.ts';
+import { formatCluster, loadCluster } from '../../tester/services/hosting/small-cluster.ts';
 
 /** Events as plain data: brands are of no interest here. */
 type Plain = { readonly kind: string; readonly tick: number } & Readonly<Record<string, unknown>>;

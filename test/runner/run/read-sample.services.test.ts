@@ -1,8 +1,8 @@
 import test from 'ava';
 import { formatScenario } from '../../../src/runner/open/parse/format-scenario.ts';
 import { IS_SOAK } from '../../soak.ts';
-import { loadCluster, runCluster } from '../../systems/services/small-cluster.ts';
-import { formatHooked, RESTART, runHooked } from '../baseline/hooked-store.ts';
+import { formatHooked, RESTART, runHooked } from '../../tester/services/baseline/hooked-store.ts';
+import { loadCluster, runCluster } from '../../tester/services/hosting/small-cluster.ts';
 
 /** `hub` has the data, so a request costs the same with any number of hosts. */
 const FILES = {

@@ -7,8 +7,8 @@ import { runAndJudge } from '../../../src/runner/run/judge-run.ts';
 import { findScripts } from '../../../src/sim/nemesis/interpreter.ts';
 import { isTried } from '../../../src/sim/nemesis/tried-points.ts';
 import { CORPUS_FOLDER } from '../../corpus/stores.ts';
-import { runFirstOfRow } from '../../runner/search/grade/run-row.ts';
-import { loadCluster, runCluster } from '../../systems/services/small-cluster.ts';
+import { runFirstOfRow } from '../../tester/grade/search/run-row.ts';
+import { loadCluster, runCluster } from '../../tester/services/hosting/small-cluster.ts';
 import { toCall } from './mock-cluster.ts';
 
 function runImages(t, row, bug, swarm = '') {

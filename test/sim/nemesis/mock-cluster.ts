@@ -1,8 +1,8 @@
 /** A cluster that only makes the events which scripts react to, so that a whole run takes milliseconds. */
 
 import { readScenarioFile } from '../../../src/runner/open/parse/scenario-file.ts';
-import { listSituations, planRun } from '../../../src/runner/search/grade/situations.ts';
 import { findScripts, Interpreter } from '../../../src/sim/nemesis/interpreter.ts';
+import { listSituations, planRun } from '../../../src/tester/grade/search/situations.ts';
 
 export const FAILOVER = 200;
 export const [APPEND, COMPACTION, START, CATCH_UP] = [

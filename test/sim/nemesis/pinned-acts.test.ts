@@ -7,7 +7,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
-import { withRoundsPlan } from '../../../src/runner/search/explore/rounds/plan.ts';
+import { withRoundsPlan } from '../../../src/tester/explore/search/rounds/plan.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 import { playMock, readCluster, TACTICS } from './mock-cluster.ts';
 

@@ -1,13 +1,13 @@
 /** What each generator does to a cluster that reacts. */
 
 import test from 'ava';
-import { withRoundsPlan } from '../../../src/runner/search/explore/rounds/plan.ts';
 import { allowsProbes } from '../../../src/sim/nemesis/client.ts';
 import { findScripts, Interpreter } from '../../../src/sim/nemesis/interpreter.ts';
 import { MomentWatch } from '../../../src/sim/nemesis/moments.ts';
 import { allows, drawVictims, needsRest } from '../../../src/sim/nemesis/nemesis.ts';
 import { isTried, mergeCrashPoints } from '../../../src/sim/nemesis/tried-points.ts';
 import { SwarmRandom } from '../../../src/sim/scenario/swarm/swarm-random.ts';
+import { withRoundsPlan } from '../../../src/tester/explore/search/rounds/plan.ts';
 import {
   APPEND,
   CATCH_UP,

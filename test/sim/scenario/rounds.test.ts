@@ -3,10 +3,10 @@ import test from 'ava';
 import { formatScenario } from '../../../src/runner/open/parse/format-scenario.ts';
 import { parseScenario } from '../../../src/runner/open/parse/scenario-file.ts';
 import { runAndJudge } from '../../../src/runner/run/judge-run.ts';
-import { prepareTestcase } from '../../../src/runner/services/load.ts';
 import { groupActs } from '../../../src/runner/shrink/act-groups.ts';
 import { isBusyAct } from '../../../src/sim/scenario/act.ts';
 import { buildScenario } from '../../../src/sim/scenario/build.ts';
+import { prepareTestcase } from '../../../src/tester/load.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 import { playDry } from '../nemesis/play-dry.ts';
 

@@ -1,7 +1,7 @@
 import test from 'ava';
 import { adviseOnShell, listShellRemarks } from '../../../src/sim/scenario/shell-syntax.ts';
-import { splitCommand } from '../../../src/systems/native/command-words.ts';
-import { fillCommandWords } from '../../../src/systems/transports/command.ts';
+import { splitCommand } from '../../../src/systems/process/command-words.ts';
+import { fillCommandWords } from '../../../src/tester/services/transports/command.ts';
 
 const suggest = (command: string): string => JSON.parse(/write (".*"), or/.exec(adviseOnShell(command))[1]);
 

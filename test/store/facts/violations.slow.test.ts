@@ -3,13 +3,13 @@ import test from 'ava';
 import type { Key } from '../../../src/base/model/ids.ts';
 import { runTestcase } from '../../../src/runner/open/run-testcase.ts';
 import { runSeed } from '../../../src/runner/search/sweep/run-seed.ts';
-import { loadTestcase } from '../../../src/runner/services/load.ts';
 import { Stabilizer } from '../../../src/store/node/repair/stabilizer.ts';
 import { RecordStore } from '../../../src/store/node/replication/record-store.ts';
 import { Replica } from '../../../src/store/node/replication/replica.ts';
 import { Ring } from '../../../src/store/node/ring/ring.ts';
 import { RingView } from '../../../src/store/node/ring/ring-view.ts';
 import { StoreEffects } from '../../../src/store/simulated/store-effects.ts';
+import { loadTestcase } from '../../../src/tester/load.ts';
 import { IS_SOAK } from '../../soak.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 

@@ -2,9 +2,9 @@ import { mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 
 import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import { simulate } from '../../../src/runner/run/simulate.ts';
-import { loadTestcase } from '../../../src/runner/services/load.ts';
 import { buildSolution } from '../../../src/systems/course/build.ts';
 import { runInFramework } from '../../../src/systems/course/own-framework.ts';
+import { loadTestcase } from '../../../src/tester/load.ts';
 import { ORRERY_CACHE, temporaryFolder, testcases } from '../../cli/application.ts';
 import { follow } from '../../cli/follow.ts';
 import { LINUX, needs } from '../../needs.ts';

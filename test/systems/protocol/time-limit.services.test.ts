@@ -3,9 +3,9 @@ import type { ExecutionContext } from 'ava';
 import test from 'ava';
 import { must } from '../../../src/base/lib/assert.ts';
 import { simulate } from '../../../src/runner/run/simulate.ts';
-import { prepareTestcase } from '../../../src/runner/services/load.ts';
 import type { ProtocolProgram } from '../../../src/sim/scenario/protocol-program.ts';
 import { runWithTimeLimit } from '../../../src/systems/sandbox/load/watchdog.ts';
+import { prepareTestcase } from '../../../src/tester/load.ts';
 import { writeFiles } from '../sandbox/globals/run-files.ts';
 
 const SPIN = `export default () => {

@@ -5,9 +5,9 @@
 
 import { redirectNotes } from '../../../base/os/notes.ts';
 import type { UserError } from '../../../base/os/user-error.ts';
-import { type CodeFacts, takeCodeNews } from '../../../systems/native/code-coverage/collector.ts';
-import { toShortage } from '../../../systems/native/shortage.ts';
+import { toShortage } from '../../../systems/process/shortage.ts';
 import { getErrorStatus, isUserError } from '../../open/internal-error.ts';
+import { type CodeFacts, takeCodeNews } from './code-facts.ts';
 
 /** Does one task at a time. Tasks, results and progress are plain data. */
 export interface Executor<Task = unknown, Result = unknown, Progress = never> {

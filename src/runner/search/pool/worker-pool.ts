@@ -10,15 +10,15 @@ import type { Socket } from 'node:net';
 import { EXIT } from '../../../base/os/exit-status.ts';
 import { APPLICATION_FILE, WORKER_FLAGS } from '../../../base/os/home.ts';
 import { UserError } from '../../../base/os/user-error.ts';
-import { mergeCodeFacts } from '../../../systems/native/code-coverage/collector.ts';
 import {
   checkSpareProcessIds,
   countOomKills,
   hasMemoryLimit,
   OUT_OF_MEMORY,
   toShortage,
-} from '../../../systems/native/shortage.ts';
+} from '../../../systems/process/shortage.ts';
 import { ShortageError } from '../../../systems/sandbox/tracer-error.ts';
+import { mergeCodeFacts } from './code-facts.ts';
 import { END_OF_JOB, type Executor, type WorkerMessage } from './serve-tasks.ts';
 
 export interface PoolOptions {

@@ -9,7 +9,7 @@ import { isMissed, type PointsRow } from '../../../check/points-table.ts';
 import { listStateLines } from '../../../check/recovery/states.ts';
 import { runsStore } from '../../../sim/scenario/own-node.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { toShortage } from '../../../systems/native/shortage.ts';
+import { toShortage } from '../../../systems/process/shortage.ts';
 import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
 import { ShortageError, TracerError } from '../../../systems/sandbox/tracer-error.ts';
 import {

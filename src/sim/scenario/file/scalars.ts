@@ -37,7 +37,7 @@ export const duration = integer(1, MAX_TICK, 'ticks');
 export const durationOrZero = integer(0, MAX_TICK, 'ticks');
 
 /**
- * The tracer cuts deadlines off in 2069, and `check/races` takes numbers for timestamps only from 2017 to 2065.
+ * The tracer cuts deadlines off in 2069, and `tester/race/check` takes numbers for timestamps only from 2017 to 2065.
  * The limits leave room for the run and its clock faults.
  */
 export const date = scalar<string>(

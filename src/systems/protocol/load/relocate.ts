@@ -2,7 +2,7 @@ import { dirname, relative, resolve, sep } from 'node:path';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { WorkloadHostPlan } from '../../../sim/scenario/services.ts';
 import { type ProcessPlan, SERVICES_PLACEHOLDER } from '../../../sim/scenario/services.ts';
-import { moveCommand } from '../../native/command-words.ts';
+import { moveCommand } from '../../process/command-words.ts';
 
 /**
  * Rewrites the relative paths in a scenario (its protocol, program or services), so that they still resolve

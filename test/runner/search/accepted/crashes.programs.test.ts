@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import type { ExecutionContext } from 'ava';
 import { APPLICATION_FILE } from '../../../../src/base/os/home.ts';
 import { needs, TRACER } from '../../../needs.ts';
-import { createFiles } from '../../../systems/native/files/run-command.ts';
+import { createFiles } from '../../../tester/services/native/files/run-command.ts';
 
 const { test } = needs(TRACER);
 const panic = (message: string) =>

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import { APPLICATION_FILE } from '../../../../src/base/os/home.ts';
 import { needs, TRACER } from '../../../needs.ts';
-import { createFiles } from '../../../systems/native/files/run-command.ts';
+import { createFiles } from '../../../tester/services/native/files/run-command.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
 import { redisFor } from './redis-server.ts';
 

@@ -4,7 +4,7 @@ import { formatScenario } from '../../../../src/runner/open/parse/format-scenari
 import { readScenarioFile } from '../../../../src/runner/open/parse/scenario-file.ts';
 import { runTestcase } from '../../../../src/runner/open/run-testcase.ts';
 import { gradeRun, judgeRun } from '../../../../src/runner/run/judge-run.ts';
-import { loadTestcase } from '../../../../src/runner/services/load.ts';
+import { loadTestcase } from '../../../../src/tester/load.ts';
 import { testcases } from '../../../cli/application.ts';
 import { IS_SOAK } from '../../../soak.ts';
 

@@ -3,8 +3,8 @@ import { dirname, join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import { playSimulation } from '../../../../src/runner/run/simulation.ts';
 import { createRecorder } from '../../../../src/runner/run/trace.ts';
-import { prepareTestcase } from '../../../../src/runner/services/load.ts';
 import { formatLogLine } from '../../../../src/sim/trace/process-note.ts';
+import { prepareTestcase } from '../../../../src/tester/load.ts';
 import { temporaryFolder } from '../../../cli/application.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
 

@@ -1,4 +1,4 @@
-/** Faults that wait for a message or a sync instead of a tick. `systems/services/monitor` applies them. */
+/** Faults that wait for a message or a sync instead of a tick. `tester/services/hosting/monitor` applies them. */
 import type { Severity } from '../hosts/host-fault.ts';
 
 export const POINT_KINDS = ['request', 'reply', 'connect', 'lookup', 'sync', 'rename'] as const;

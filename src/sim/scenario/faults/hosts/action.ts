@@ -5,7 +5,7 @@ export interface Operate {
   readonly name: string;
 }
 
-/** Defines the `action` entry of scenario files. `systems/services/operator` carries it out. */
+/** Defines the `action` entry of scenario files. `tester/services/hosting/operator` carries it out. */
 export const action = defineHostFault({
   kind: 'action',
   helpText: 'an operator does one of the actions of a service',

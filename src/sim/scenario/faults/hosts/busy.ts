@@ -1,4 +1,4 @@
-/** The two faults of a busy machine. `systems/services/busy` carries them out. */
+/** The two faults of a busy machine. `tester/services/hosting/busy` carries them out. */
 
 import type { Preempt, Withhold } from './host-controls.ts';
 import { defineHostFault } from './host-fault.ts';

@@ -1,0 +1,101 @@
+/** Measures the baseline of a cluster's testcase, once, when it is first needed. */
+
+import { spawnSync } from 'node:child_process';
+import { join } from 'node:path';
+import { EXIT } from '../../../base/os/exit-status.ts';
+import { APPLICATION_FILE, WORKER_FLAGS } from '../../../base/os/home.ts';
+import { isInMacrotask } from '../../../base/os/run-in-macrotask.ts';
+import { maskSecrets } from '../../../base/os/secrets.ts';
+import { badInput, UserError } from '../../../base/os/user-error.ts';
+import type { UnmeasuredTestcase } from '../../../runner/open/load.ts';
+import { rescueLogs } from '../../../runner/open/rescue-logs.ts';
+import type { Testcase, TestcaseText } from '../../../runner/open/testcase.ts';
+import { runsServices } from '../../../runner/run/scenario-kind.ts';
+import { type CodeFacts, mergeCodeFacts } from '../../../runner/search/pool/code-facts.ts';
+import type { Baseline } from '../../../sim/scenario/baseline.ts';
+import type { BaselineNeeds } from '../../../sim/scenario/expand/baseline.ts';
+import { findPlace } from '../../../sim/scenario/file/positions.ts';
+import { readYaml } from '../../../sim/scenario/file/yaml-text.ts';
+import { BASELINE_SEED, measureBaseline } from '../baseline/measure-baseline.ts';
+import { createProgressNotes } from './progress-notes.ts';
+
+/** Tells a worker process to read a testcase from its standard input, and to print its baseline. */
+export const MEASURE_VARIABLE = 'ORRERY_MEASURE_BASELINE';
+const SLOW_BASELINE_MS = 20_000;
+
+export function withMeasurement(testcase: UnmeasuredTestcase, needs: BaselineNeeds): Testcase {
+  const { source } = testcase;
+  let { baseline } = source;
+  const measureHere = (outFolder?: string): Baseline => {
+    if (baseline !== undefined) return baseline;
+    const scenario = testcase.build(BASELINE_SEED);
+    const measured = rescueLogs(
+      scenario,
+      outFolder && join(outFolder, testcase.name, 'baseline'),
+      (onEvent) => measureBaseline(scenario, needs, createProgressNotes(SLOW_BASELINE_MS), onEvent),
+    );
+    baseline = describeObstacle(maskBaseline(measured), source);
+    return baseline;
+  };
+  const hasServices = (): boolean => runsServices(testcase.build(BASELINE_SEED));
+  const getBaseline = (): Baseline => {
+    baseline ??= !isInMacrotask() && hasServices() ? measureInWorker(source) : measureHere();
+    return baseline;
+  };
+  return {
+    ...testcase,
+    unmeasured: { needs, source },
+    measureHere,
+    measureWith: async (measure) => {
+      if (baseline === undefined && hasServices()) baseline = await measure(source);
+    },
+    build: (seed) => testcase.build(seed, getBaseline()),
+    buildWith: (seed, choice) => testcase.build(seed, getBaseline(), choice),
+    // Workers get the result with the text, and do not measure again.
+    get source() {
+      return { ...source, baseline: getBaseline() };
+    },
+  };
+}
+
+/** Services cannot run inside a promise callback, but a scenario may be built there. */
+function measureInWorker(source: TestcaseText): Baseline {
+  const { status, signal, stdout, stderr } = spawnSync(
+    process.execPath,
+    [...WORKER_FLAGS, APPLICATION_FILE, 'sweep-worker'],
+    {
+      input: JSON.stringify(source),
+      env: { ...process.env, [MEASURE_VARIABLE]: '1' },
+      encoding: 'utf8',
+      maxBuffer: Infinity,
+    },
+  );
+  if (status === EXIT.undecided || status === EXIT.badInput) throw new UserError(status, stderr.trim());
+  if (status !== 0) throw createMeasurementError(source.file, stderr?.trim() || `${signal}`);
+  const { baseline, code } = JSON.parse(stdout) as { baseline: Baseline; code?: CodeFacts };
+  mergeCodeFacts(code);
+  return baseline;
+}
+
+export function createMeasurementError(file: string, reason: string): Error {
+  return badInput(
+    `${file}: the baseline could not be measured (${reason}); to test without one, add baseline: false, and state failover in swarm`,
+  );
+}
+
+/** Adds the lines for an obstacle, which end with the nearest field that the file has. */
+function describeObstacle(baseline: Baseline, { file, text }: TestcaseText): Baseline {
+  if (baseline.obstacle === undefined) return baseline;
+  const { problem, evidence, field, advice } = baseline.obstacle;
+  const { line } = findPlace(readYaml(text, file).positions, field, 'key');
+  return { ...baseline, lines: [problem, ...evidence, `${file}:${line}: ${field.join('.')}: ${advice}`] };
+}
+
+/** A baseline quotes responses, and is saved in findings and journals. */
+function maskBaseline(baseline: Baseline): Baseline {
+  const { failures = [] } = baseline;
+  return {
+    ...maskSecrets(baseline),
+    failures: failures.map(({ checker, ...texts }) => ({ checker, ...maskSecrets(texts) })),
+  };
+}

@@ -1,0 +1,95 @@
+import { once } from 'node:events';
+import { json } from 'node:stream/consumers';
+import { Worker } from 'node:worker_threads';
+import { must } from '../base/lib/assert.ts';
+import { EXIT } from '../base/os/exit-status.ts';
+import { readTestcaseText } from '../base/os/read-text.ts';
+import { runInMacrotask } from '../base/os/run-in-macrotask.ts';
+import { badUsage } from '../base/os/user-error.ts';
+import type { Testcase, TestcaseText } from '../runner/open/testcase.ts';
+import { takeCodeNews } from '../runner/search/pool/code-facts.ts';
+import { serveTasks, type TaskHandler } from '../runner/search/pool/serve-tasks.ts';
+import type { SweepJob } from '../runner/search/sweep/batch-feeder.ts';
+import { createBatchRunner } from '../runner/search/sweep/run-batch.ts';
+import { createSeedRunner } from '../runner/search/sweep/seed-runner.ts';
+import { runShrinkTask, type ShrinkTask } from '../runner/search/sweep/shrink-seed.ts';
+import type { Baseline } from '../sim/scenario/baseline.ts';
+import { withoutSnapshots } from '../systems/process/snapshot-switch.ts';
+import { createExploreExecutor } from './explore/explore-tasks.ts';
+import { createGradeExecutor } from './grade/grade-tasks.ts';
+import { playSavedRun, type SavedRunTask } from './grade/saved-runs.ts';
+import { loadStore } from './grade/stores.ts';
+import { prepareTestcase } from './load.ts';
+import { createLocalExecutor } from './race/executors.ts';
+import { MEASURE_VARIABLE } from './services/load/measured-testcase.ts';
+import type { BaselineJob } from './workers/measure-baselines.ts';
+import type { TrialJob } from './workers/task-workers.ts';
+
+const EXECUTORS = { race: createLocalExecutor, explore: createExploreExecutor, grade: createGradeExecutor };
+
+/** Main function of a process spawned by a search or by `worker`: serves requests until its parent is gone. */
+export async function runSweepWorker(): Promise<never> {
+  if (process.env[MEASURE_VARIABLE] !== undefined) return printBaseline();
+  if (process.send === undefined)
+    throw badUsage('sweep-worker is internal; the commands sweep and worker start it');
+  exitWithParent();
+  // Ctrl-C and `timeout` signal the whole process group, but the parent decides when workers stop.
+  process.on('SIGINT', () => {}).on('SIGTERM', () => {});
+  serveTasks(prepareJob);
+  await once(process, 'disconnect');
+  process.exit(EXIT.ok);
+}
+
+/** By file. Snapshots belong to a loaded testcase, so a sweep goes on with those that this process has measured. */
+const measured = new Map<string, Testcase>();
+
+function measure(source: TestcaseText, { outFolder }: BaselineJob): Promise<Baseline> {
+  const testcase = prepareTestcase(source);
+  measured.set(source.file, testcase);
+  return runInMacrotask(() => must(testcase.measureHere, 'a cluster')(outFolder));
+}
+
+function prepareJob(job: BaselineJob | SweepJob | TrialJob | { readonly search: 'shrink' }): TaskHandler {
+  if (job.search === 'baseline')
+    return {
+      run: (task: TestcaseText | SavedRunTask) =>
+        'finding' in task ? runInMacrotask(() => playSavedRun(task)) : measure(task, job),
+    };
+  if (job.search === 'shrink') return { run: (task: ShrinkTask) => runShrinkTask(task, prepareTestcase) };
+  if (job.search === 'sweep') {
+    const testcases = job.testcases.map((text) => measured.get(text.file) ?? prepareTestcase(text));
+    return createBatchRunner(createSeedRunner(testcases, job));
+  }
+  const load = (file: string): Testcase =>
+    job.search === 'grade'
+      ? loadStore(file).testcase
+      : prepareTestcase({ file, text: readTestcaseText(file) });
+  const testcase =
+    'file' in job
+      ? load(job.file)
+      : { ...(measured.get(job.source.file) ?? prepareTestcase(job.source)), name: job.name };
+  return EXECUTORS[job.search](testcase, job.seed);
+}
+
+async function printBaseline(): Promise<never> {
+  const { measureHere } = prepareTestcase((await json(process.stdin)) as TestcaseText);
+  const baseline = await runInMacrotask(() => withoutSnapshots(must(measureHere, 'a cluster')));
+  await new Promise((resolve) =>
+    process.stdout.write(JSON.stringify({ baseline, code: takeCodeNews() }), resolve),
+  );
+  process.exit(EXIT.ok);
+}
+
+/**
+ * Kills this process when its stdin closes, which happens no matter how the parent exits. The watch runs on a
+ * separate thread, because a hung run would block the main one.
+ */
+function exitWithParent(): void {
+  const watchdogSource = `
+    const { Socket } = require('node:net');
+    const end = () => process.kill(process.pid, 'SIGKILL');
+    const standardInput = 0;
+    new Socket({ fd: standardInput }).on('error', end).on('close', end).resume();`;
+  // An empty environment keeps a test runner's NODE_OPTIONS from preloading modules in the thread.
+  new Worker(watchdogSource, { eval: true, env: {} }).unref();
+}

@@ -1,0 +1,131 @@
+/** Compares a project with a worker's copy of it. A worker with another build of the store would decide the verdict. */
+import { spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { basename, dirname, join, relative, resolve } from 'node:path';
+import { attempt } from '../../../base/lib/attempt.ts';
+import { readScenarioFile } from '../../../runner/open/parse/scenario-file.ts';
+import { readTestcase } from '../../../runner/open/parse/testcase.ts';
+import type { Testcase } from '../../../runner/open/testcase.ts';
+import type { FileHash } from '../../../runner/search/sweep/queue/sweep-registry.ts';
+import { listCommands } from '../../../sim/scenario/actions.ts';
+import type { ProcessPlan } from '../../../sim/scenario/services.ts';
+import { tryFindProgram } from '../../../systems/process/find-program.ts';
+import { listProtocolSources } from '../../../systems/protocol/load/bundle.ts';
+import { listServiceSources } from '../../services/load/load.ts';
+import { isWithin } from '../../services/native/project.ts';
+
+const GIT = 'Git commit, or a change to a tracked file,';
+/** These run the store's code, and their versions may differ. */
+const RUNTIME =
+  /^(?:node|np[mx]|pnpm|yarn|(?:ba|da)?sh|env|sleep|python|ruby|bundle|php|java|dotnet)[-.\d]*$/;
+/** What a program loads from beside itself, or from a class path. */
+const CODE_FILE = /\.(?:[cm]?js|py|rb|php|dll|so|class|jar)$/;
+const JVM_FILE = /\.(?:class|jar)$/;
+
+/** Returns nothing for a testcase of the built-in store. Files of variables are left out, since they hold secrets. */
+export function hashProject(testcase: Testcase): readonly FileHash[] {
+  const { file, text, program, protocol: ownNode } = testcase.unmeasured?.source ?? testcase.source;
+  const { services, protocol, command } = readTestcase(text, file, readScenarioFile);
+  const folder = resolve(dirname(file));
+  const paths = [
+    ...(services ? [file, ...listServiceSources(program ?? '')] : []),
+    ...(services ?? []).flatMap((plan) => listFilesOfPlan(plan, folder)),
+    ...((protocol ?? ownNode) ? listProtocolSources(program ?? '') : []),
+    ...(command ? listNamedFiles(command, folder) : []),
+    ...(ownNode ? [ownNode] : []),
+  ];
+  const hashes = [...new Set(paths.map((path) => resolve(path)))].flatMap((path): readonly FileHash[] => {
+    const content = /^\.env(?:\.|$)|\.env$/.test(basename(path))
+      ? undefined
+      : attempt(() => readFileSync(path));
+    return content ? [[isWithin(path, resolve()) ? relative('', path) : path, hash(content)]] : [];
+  });
+  return services
+    ? [...hashes, [GIT, hash(askGit('rev-parse') + askGit('diff-index', '--patch', '--full-index'))]]
+    : hashes;
+}
+
+/** Says which file a worker lacks or has with other contents. Folders do not count, since those of packages and programs vary. */
+export function describeDifference(
+  expected: readonly FileHash[],
+  own: readonly FileHash[],
+): string | undefined {
+  const toKey = ([path, content]: FileHash): string => `${basename(path)} ${content}`;
+  const keys = new Set(own.map(toKey));
+  const [path] = expected.find((entry) => !keys.has(toKey(entry))) ?? [];
+  return path && `its ${path} is another one, or is missing; give it the same, and start the worker again`;
+}
+
+function listFilesOfPlan(plan: ProcessPlan, folder: string): readonly string[] {
+  if (plan.use === 'workload')
+    return plan.cli ? listNamedFiles(JSON.stringify(plan.cli), resolve(folder, plan.cli.cwd ?? '.')) : [];
+  if (plan.command === undefined) return [];
+  const { command, prepare, ready, state, actions = {}, mounts = {}, cwd = '.' } = plan;
+  const lines = [
+    command,
+    prepare,
+    ready && 'command' in ready && ready.command,
+    state,
+    ...Object.values(actions).flatMap(listCommands),
+  ];
+  const programs =
+    plan.role === undefined ? [...command.matchAll(/(?:^|\bexec |&& )([\w.-]+)(?=[\s'"]|$)/g)] : [];
+  return [
+    ...programs.flatMap(([, name = '']) => (RUNTIME.test(name) ? [] : (tryFindProgram(name) ?? []))),
+    ...listNamedFiles(lines.filter(Boolean).join(' '), resolve(folder, cwd.includes('${') ? '.' : cwd)),
+    ...listNamedFiles(Object.values(mounts).join(' '), folder),
+  ];
+}
+
+/** Lists the files that the words of commands name, and the code that lies in a named folder or beside a named script. */
+function listNamedFiles(commands: string, folder: string): readonly string[] {
+  const words = commands.replaceAll(/\$\{[^}]*\}/g, '*').split(/[\s'"=:,;&|<>()\\]+/);
+  // A placeholder that stands alone, as in `${peers}`, names no file.
+  return [...new Set(words)]
+    .filter((word) => /[^*/]/.test(word))
+    .flatMap((word) =>
+      expandStars(resolve(folder, word)).flatMap((path) => {
+        const status = attempt(() => statSync(path));
+        const home = status?.isDirectory() ? path : CODE_FILE.test(path) && dirname(path);
+        // The scenario's own folder holds much that no command loads.
+        const code =
+          home && isWithin(home, resolve())
+            ? listFiles(home, isWithin(folder, home) ? JVM_FILE : CODE_FILE)
+            : [];
+        const isOwn =
+          status?.isFile() && !RUNTIME.test(basename(path)) && !/^\/(?:proc|sys|etc|run|dev)\//.test(path);
+        return [...(isOwn ? [path] : []), ...code];
+      }),
+    );
+}
+
+/** A star in the name of a file stands for any text. */
+function expandStars(path: string): readonly string[] {
+  const [start = '', ...rest] = basename(path).split('*');
+  if (rest.length === 0) return [path];
+  const names = attempt(() => readdirSync(dirname(path))) ?? [];
+  return names
+    .filter((name) => name.startsWith(start) && name.endsWith(rest.at(-1) ?? ''))
+    .map((name) => join(dirname(path), name));
+}
+
+function listFiles(folder: string, pattern: RegExp): readonly string[] {
+  return (attempt(() => readdirSync(folder, { withFileTypes: true })) ?? []).flatMap((entry) => {
+    const path = join(folder, entry.name);
+    if (entry.isDirectory()) return /^\.|^node_modules$/.test(entry.name) ? [] : listFiles(path, pattern);
+    return pattern.test(entry.name) ? [path] : [];
+  });
+}
+
+function askGit(...words: readonly string[]): string {
+  const { status, stdout } = spawnSync('git', [...words, 'HEAD'], {
+    maxBuffer: Infinity,
+    encoding: 'latin1',
+  });
+  return status === 0 ? stdout : '';
+}
+
+function hash(content: Buffer | string): string {
+  return createHash('sha256').update(content).digest('hex');
+}

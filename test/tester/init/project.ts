@@ -1,0 +1,40 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import type { ExecutionContext } from 'ava';
+import { parse } from 'yaml';
+import { readScenarioFile } from '../../../src/runner/open/parse/scenario-file.ts';
+import { readTestcase } from '../../../src/runner/open/parse/testcase.ts';
+import { type DraftedScenario, draftScenario } from '../../../src/tester/init/entry.ts';
+import { temporaryFolder } from '../../cli/application.ts';
+
+/** Texts by path. Anything else is written as JSON. */
+export type Files = Readonly<Record<string, string | object>>;
+
+export function writeProject(t: ExecutionContext, files: Files): string {
+  const folder = temporaryFolder(t);
+  for (const [path, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), typeof content === 'string' ? content : JSON.stringify(content));
+  }
+  return folder;
+}
+
+type Services = Readonly<Record<string, Readonly<Record<string, unknown>> | undefined>>;
+
+/** Drafts the scenario of a project, and throws if it is not valid. */
+export function draft(t: ExecutionContext, files: Files): DraftedScenario & { readonly services: Services } {
+  const drafted = draftScenario(writeProject(t, files));
+  readTestcase(drafted.text, 'orrery.yaml', readScenarioFile).build(1);
+  return { ...drafted, services: (parse(drafted.text) as { readonly services: Services }).services };
+}
+
+/** A package.json with these scripts, whose dependencies are installed. */
+export function nodeProject(
+  scripts: Readonly<Record<string, string>>,
+  ...packages: readonly string[]
+): Files {
+  return {
+    'package.json': { scripts, dependencies: Object.fromEntries(packages.map((name) => [name, '*'])) },
+    ...Object.fromEntries(packages.map((name) => [`node_modules/${name}/package.json`, {}])),
+  };
+}
