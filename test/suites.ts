@@ -70,13 +70,18 @@ export function findSuite(file: string, costs: Costs): Suite {
   return must(suite, 'a suite');
 }
 
-/** Returns the files of each worker. The longest batches start first. */
+/** Returns the files of each worker. The longest batches start first, but the tester's quick tests start last. */
 export function listBatches(files: readonly string[], costs: Costs): readonly (readonly string[])[] {
+  const comesLast = ([file = '']: readonly string[]): boolean =>
+    isOfTester(file) && findSuite(file, costs).name === 'computing';
   return [false, true]
     .map((waits) =>
       SUITES.filter(({ mostlyWaits = false }) => mostlyWaits === waits)
         .flatMap((suite) => splitSuite(suite, files, costs))
-        .sort((a, b) => sumElapsed(b, costs) - sumElapsed(a, costs)),
+        .sort(
+          (a, b) =>
+            Number(comesLast(a)) - Number(comesLast(b)) || sumElapsed(b, costs) - sumElapsed(a, costs),
+        ),
     )
     .flatMap((batches) =>
       batches.map((batch, index) => ({
@@ -96,7 +101,8 @@ function splitSuite(suite: Suite, allFiles: readonly string[], costs: Costs): re
   const batches: string[][] = [];
   for (const file of files.filter((one) => !alone.includes(one))) {
     const last = batches.at(-1);
-    if (last && last.length < suite.batchSize && sumElapsed([...last, file], costs) <= MAX_BATCH_MS)
+    const fits = last?.every((other) => isOfTester(other) === isOfTester(file));
+    if (last && fits && last.length < suite.batchSize && sumElapsed([...last, file], costs) <= MAX_BATCH_MS)
       last.push(file);
     else batches.push([file]);
   }
@@ -106,6 +112,10 @@ function splitSuite(suite: Suite, allFiles: readonly string[], costs: Costs): re
 /** What a hook sets up, usually a cluster, would stay up for the whole batch. The launcher would show others' programs. */
 export function needsOwnWorker(file: string): boolean {
   return /test\.before\(|getLauncher\(/.test(readFileSync(file, 'utf8'));
+}
+
+function isOfTester(file: string): boolean {
+  return file.startsWith('test/tester/');
 }
 
 function sumElapsed(files: readonly string[], costs: Costs): number {

@@ -19,6 +19,12 @@ test('the suites of CI run each test file once, whether or not the table has it'
   }
 });
 
+test('the quick tests begin with the store and its simulator, however long those of the tester take', (t) => {
+  const files = ['test/store/node/ring/ring.test.ts', 'test/tester/grade/search/cells.test.ts'];
+  const costs = new Map(files.map((file, index) => [file, { cpu: 1, elapsed: 1 + index }]));
+  t.deepEqual(listBatches(files, costs), [[files[0]], [files[1]]]);
+});
+
 test('a file that only computes is slow above 0.3 s of CPU time', (t) => {
   const find = (file: string, cpu: number) => findSuite(file, new Map([[file, { cpu, elapsed: 9000 }]])).name;
   t.is(find('test/base/a.test.ts', 300), 'computing');
