@@ -14,11 +14,22 @@ import { isCheckout } from '../base/os/home.ts';
  * @returns the bundle's exports
  */
 export function runBundle(path: string): unknown {
-  // V8 does not notice the cache of another processor, and crashes on it.
-  const cachePath = path.replace(/\.cjs$/, `.${process.arch}.cache`);
   const bundle = readFileSync(path);
   // V8 parses one-byte strings twice as fast. This is safe because only comments in a bundle are non-ASCII.
   const source = `(function (exports, require, module, __filename, __dirname) {${bundle.toString('latin1')}\n})`;
+  // A simulated server must do without: its run would depend on whether some command has written the cache yet.
+  const script = process.env['NODE_DISABLE_COMPILE_CACHE']
+    ? new Script(source, { filename: path })
+    : compileWithCache(path, source, bundle);
+  const module = { exports: {} };
+  // The caller is a bundle in the same folder, so its `require` serves. `createRequire` would load Node's ESM loader.
+  script.runInThisContext()(module.exports, require, module, path, dirname(path));
+  return module.exports;
+}
+
+function compileWithCache(path: string, source: string, bundle: Buffer): Script {
+  // V8 does not notice the cache of another processor, and crashes on it.
+  const cachePath = path.replace(/\.cjs$/, `.${process.arch}.cache`);
   const cachedData = attempt(() => readCache(cachePath, bundle));
   const script = new Script(source, { filename: path, ...(cachedData === undefined ? {} : { cachedData }) });
   // A worker has flags, under which V8 may need another cache than a command does.
@@ -31,10 +42,7 @@ export function runBundle(path: string): unknown {
         attempt(() => writeCache(cachePath, script, bundle));
     });
   }
-  const module = { exports: {} };
-  // The caller is a bundle in the same folder, so its `require` serves. `createRequire` would load Node's ESM loader.
-  script.runInThisContext()(module.exports, require, module, path, dirname(path));
-  return module.exports;
+  return script;
 }
 
 /** A cache ends with a copy of its bundle, since V8 would accept it for any bundle of the same length. */
@@ -50,7 +58,8 @@ function writeCache(path: string, script: Script, bundle: Buffer): void {
   const temporaryPath = `${path}.${process.pid}`;
   try {
     // V8 checks no checksum, so a power failure must not leave a cache with holes.
-    writeFileSync(temporaryPath, file, { mode: 0o644, flush: true });
+    // Containers that share the folder can have the same process ID, and must not write into one file.
+    writeFileSync(temporaryPath, file, { flag: 'wx', mode: 0o644, flush: true });
     renameSync(temporaryPath, path);
   } finally {
     rmSync(temporaryPath, { force: true });

@@ -1,8 +1,10 @@
-import { readFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
 import { transformSync } from 'esbuild';
 import { repositoryRoot } from '../tidy/repository.ts';
+import { temporaryFolder, testcases } from './application.ts';
 
 // esbuild escapes other characters in strings, but leaves them in regular expressions.
 for (const name of ['orrery.cjs', 'live.cjs'])
@@ -11,3 +13,36 @@ for (const name of ['orrery.cjs', 'live.cjs'])
     const { code } = transformSync(bundle, { minifyWhitespace: true, legalComments: 'none' });
     t.deepEqual(code.match(/.{0,30}\P{ASCII}/gu), null);
   });
+
+/** Runs `create.conf` from a copy that is no checkout, after a shell command whose `$$` is its process ID. */
+function runInstalled(cwd: string, command: string): void {
+  for (const file of ['package.json', 'dist/application.cjs', 'dist/classic.cjs'])
+    cpSync(join(repositoryRoot, file), join(cwd, file));
+  const script = `${command}; exec "$0" dist/application.cjs "$1"`;
+  const args = ['-c', script, process.execPath, join(testcases, 'create.conf')];
+  const { status, stderr } = spawnSync('/bin/sh', args, { cwd, env: { PATH: process.env['PATH'] } });
+  if (status !== 0) throw new Error(`${stderr}`);
+}
+
+const CACHE = `dist/classic.${process.arch}.cache`;
+
+test('a cache is not written into the unfinished file of a container with the same process ID', (t) => {
+  const folder = temporaryFolder(t);
+  writeFileSync(join(folder, 'unfinished'), 'half');
+  runInstalled(folder, `ln unfinished ${CACHE}.$$`);
+  t.true(readFileSync(join(folder, 'unfinished'), 'utf8') === 'half');
+  runInstalled(folder, 'true');
+  t.true(existsSync(join(folder, CACHE)));
+});
+
+test("the scenarios of Orrery's own server turn the cache off, since their runs would depend on it", (t) => {
+  const folder = temporaryFolder(t);
+  runInstalled(folder, 'export NODE_DISABLE_COMPILE_CACHE=1');
+  t.false(existsSync(join(folder, CACHE)));
+  const scenarios = readdirSync(testcases, { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.yaml'))
+    .map((name) => readFileSync(join(testcases, name), 'utf8'))
+    .filter((text) => text.includes('application.cjs'));
+  t.not(scenarios.length, 0);
+  for (const text of scenarios) t.regex(text, /NODE_DISABLE_COMPILE_CACHE/);
+});
