@@ -17,8 +17,8 @@ export function runBundle(path: string): unknown {
   const bundle = readFileSync(path);
   // V8 parses one-byte strings twice as fast. This is safe because only comments in a bundle are non-ASCII.
   const source = `(function (exports, require, module, __filename, __dirname) {${bundle.toString('latin1')}\n})`;
-  // A simulated server must do without: its run would depend on whether some command has written the cache yet.
-  const script = process.env['NODE_DISABLE_COMPILE_CACHE']
+  // Under the tracer, which sets this variable, a run would depend on whether some command has written the cache yet.
+  const script = process.env['ANTITHESIS_SDK_LOCAL_OUTPUT']
     ? new Script(source, { filename: path })
     : compileWithCache(path, source, bundle);
   const module = { exports: {} };

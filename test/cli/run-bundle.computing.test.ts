@@ -1,8 +1,9 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
 import { transformSync } from 'esbuild';
+import { serverEnvironment } from '../../src/tester/services/native/server-environment.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import { temporaryFolder, testcases } from './application.ts';
 
@@ -35,14 +36,9 @@ test('a cache is not written into the unfinished file of a container with the sa
   t.true(existsSync(join(folder, CACHE)));
 });
 
-test("the scenarios of Orrery's own server turn the cache off, since their runs would depend on it", (t) => {
+test('a simulated server writes no cache, since its runs would depend on it', (t) => {
   const folder = temporaryFolder(t);
-  runInstalled(folder, 'export NODE_DISABLE_COMPILE_CACHE=1');
+  const variables = Object.entries(serverEnvironment(1, {}, '/usr/bin:/bin'));
+  runInstalled(folder, `export ${variables.map(([name, value]) => `${name}='${value}'`).join(' ')}`);
   t.false(existsSync(join(folder, CACHE)));
-  const scenarios = readdirSync(testcases, { recursive: true, encoding: 'utf8' })
-    .filter((name) => name.endsWith('.yaml'))
-    .map((name) => readFileSync(join(testcases, name), 'utf8'))
-    .filter((text) => text.includes('application.cjs'));
-  t.not(scenarios.length, 0);
-  for (const text of scenarios) t.regex(text, /NODE_DISABLE_COMPILE_CACHE/);
 });

@@ -5,7 +5,6 @@ services:
   node:
     hosts: 3
     port: 5001
-    env: { NODE_DISABLE_COMPILE_CACHE: '1' }
     command: >-
       node ../../../dist/application.cjs serve --data data --storage log --insecure
       --listen 0.0.0.0:5001 --advertise ${host}:5001 --join ${peers:{host}:5001} --expect-nodes 3
