@@ -87,7 +87,7 @@ inBrowser('badge and headline begin with lost keys and a split group, and the ch
   const { page, complaints } = await open();
   await page.locator('[data-story]').waitFor();
   await chooseInMenu(page, 225.5, 5, 'Crash');
-  t.is((await page.locator('[data-verdict]:not(.holds)').innerText()).trim(), '32 keys lost · passed');
+  t.is((await page.locator('[data-verdict]:not(.holds)').innerText()).trim(), '32 keys lost · undecided');
   t.regex(await page.locator('[data-headline] h1').innerText(), /^32 of 100 keys are LOST\. n5 crashes/);
   t.regex(
     await page.locator('[data-facts]').innerText(),

@@ -67,6 +67,24 @@ test('a fork is judged by the checkers, and gets no points', (t) => {
   t.true(outcome.rows.length > 0);
 });
 
+for (const [verdict, file, change] of [
+  ['undecided', 'read.conf', { at: 225, crash: 'n5' }],
+  ['holds', 'read.conf', { at: 160, operation: { update: '0FsU9', value: 'new' } }],
+  ['broken', 'museum/a-slow-clock-loses-writes.yaml', { at: 1, slow: 'n1', by: 1 }],
+] as const)
+  test(`a fork and its file have the same verdict: ${verdict}`, (t) => {
+    const { run, playback } = opened(file, [change]);
+    const text = session.exportScenario(run);
+    const { film } = session.open({ file: 'fork.yaml', text, seed: undefined, changes: [] });
+    t.is(playback.outcome.verdict, verdict);
+    t.like(film.outcome, { verdict, digest: playback.outcome.digest });
+  });
+
+test('a fork that changes no event has the digest of its testcase', (t) => {
+  const digestOf = (changes) => opened('read.conf', changes).playback.outcome.digest;
+  t.is(digestOf([{ at: 1, without: [] }]), digestOf([]));
+});
+
 test('a testcase that shows a failure may hold once it is changed', (t) => {
   const file = 'museum/a-paused-node-answers-what-it-knew.yaml';
   const acts = opened(file).findings[0]?.acts ?? [];

@@ -92,7 +92,7 @@ export const CHECKER_NAMES = Object.keys(CHECKER_MEANINGS) as readonly CheckerNa
 /** The checkers that judge the final reads. They run in every scenario that has a time for recovery. */
 export const RECOVERY_CHECKERS: readonly CheckerName[] = ['acknowledged-writes', 'convergence', 'recovery'];
 
-/** As the expectation of `register`, `no-panic` or one of the `RECOVERY_CHECKERS`: the system does not promise this. */
+/** As the expectation of a checker that allows it, such as `register`: the system does not promise this. */
 export const UNCHECKED = 'unchecked';
 
 /** Checkers that also work for custom protocols. They need only client histories and the events that nodes report. */

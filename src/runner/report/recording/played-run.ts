@@ -20,7 +20,6 @@ import { Judge, type JudgedRun } from '../../run/judge.ts';
 import { judgeClassic } from '../../run/judge-facts.ts';
 import { simulate } from '../../run/simulate.ts';
 import { getScenarioVerdict } from '../../run/verdict.ts';
-import { FIRST_ADDED_ACT_NUMBER } from './change-scenario.ts';
 import { EventLogWriter, recodeMessages } from './event-log-writer.ts';
 import { listOperations } from './list-operations.ts';
 import type { Playback, RingPlan, RunOutcome, WorldEvent } from './playback.ts';
@@ -31,9 +30,6 @@ const MAX_KEPT_EVENTS = 1_500_000;
 const MAX_FLOOD_EVENTS = 200_000;
 /** Number of events between calls to `onProgress`. */
 const EVENTS_PER_PROGRESS_REPORT = 65_536;
-
-const UNGRADED_FORK =
-  'A changed run gets no points. Only the checks below decide its verdict, so it can pass although it loses a key.';
 
 /** A finished run, with the data that the player displays and the data needed to explain its failures. */
 export interface PlayedRun {
@@ -51,19 +47,11 @@ export interface PlayedRun {
 
 /**
  * Simulates and checks a scenario for the player.
- * @param wasEdited whether the user edited the scenario, in which case it is not graded and expected
- * violations are no longer required
  * @param onProgress called periodically with the completed fraction, from 0 to 1
  */
-export function playScenario(
-  written: Scenario,
-  wasEdited = false,
-  onProgress: (share: number) => void = () => {},
-): PlayedRun {
-  const scenario = wasEdited ? withTimeForReplies(written) : written;
-  const judge = new Judge(wasEdited ? withoutExpectedViolations(scenario) : scenario);
-  const isGraded = scenario.grading !== undefined && !wasEdited;
-  const grader = isGraded ? new RunGrader(scenario.grading, scenario) : undefined;
+export function playScenario(scenario: Scenario, onProgress: (share: number) => void = () => {}): PlayedRun {
+  const judge = new Judge(scenario);
+  const grader = scenario.grading && new RunGrader(scenario.grading, scenario);
   const collector = new RunCollector();
   let eventCount = 0;
   const run = catchError(CustomProtocolError, () =>
@@ -83,17 +71,7 @@ export function playScenario(
   );
   if (run instanceof Error) return collector.finishWithError(scenario, run);
   const { digest, facts } = run;
-  const result = { scenario, judged: judge.end(facts), points: grader?.end(), digest: `${digest}` };
-  return collector.finish(result, wasEdited && scenario.grading ? UNGRADED_FORK : scenario.why);
-}
-
-/** Lengthens a run so that each request that the user has added can time out before the end. */
-function withTimeForReplies(scenario: Scenario): Scenario {
-  const { operationTimeoutTicks } = resolveSettings(scenario);
-  const ends = scenario.acts
-    .filter(({ kind, number }) => kind === 'request' && number >= FIRST_ADDED_ACT_NUMBER)
-    .map(({ at }) => at + operationTimeoutTicks + 2);
-  return { ...scenario, endTick: tick(Math.max(scenario.endTick, ...ends)) };
+  return collector.finish({ scenario, judged: judge.end(facts), points: grader?.end(), digest: `${digest}` });
 }
 
 /** Converts an existing recording of a simulated or real run for the player. */
@@ -157,14 +135,14 @@ class RunCollector {
     return { ...run, scenario, error: { message: error.message, stopTick, hangs: kind === 'endless-loop' } };
   }
 
-  finish({ scenario, judged, points, digest }: Omit<Recording, 'events'>, why = scenario.why): PlayedRun {
+  finish({ scenario, judged, points, digest }: Omit<Recording, 'events'>): PlayedRun {
     // A classic testcase is judged by its points alone, so it shows no checker rows.
     const isClassic = points !== undefined && scenario.expectations.length === 0;
     const { source, seed, endTick, remarks, hosts } = scenario;
     const getEventIndex = (event: RareEvent): number => this.#indexByRareEvent.get(event) ?? -1;
     const outcome: RunOutcome = {
       title: scenario.title,
-      why,
+      why: scenario.why,
       source,
       seed,
       endTick,
@@ -212,14 +190,6 @@ function isRare(event: TraceEvent): event is RareEvent {
   if (event.kind === 'noted')
     return event.note.kind !== 'member-suspected' && event.note.kind !== 'member-cleared';
   return !(FREQUENT_EVENTS as readonly string[]).includes(event.kind);
-}
-
-/** Turns every `broken` expectation into `holds`, as an edited scenario may no longer show the violation. */
-export function withoutExpectedViolations(scenario: Scenario): Scenario {
-  const expectations = scenario.expectations.map((expectation) =>
-    expectation.wanted === 'broken' ? { ...expectation, wanted: 'holds' } : expectation,
-  );
-  return { ...scenario, expectations };
 }
 
 function createRingPlan(scenario: Scenario): RingPlan {

@@ -46,8 +46,7 @@ export class Session implements Simulator {
   open(request: RunRequest, served?: ServedCode): OpenedRun {
     const scenario = buildScenario(request, served);
     const startMs = performance.now();
-    const isChanged = request.changes.length > 0;
-    const playedRun = playScenario(scenario, isChanged, this.#onProgress);
+    const playedRun = playScenario(scenario, this.#onProgress);
     const tookMs = performance.now() - startMs;
     this.#lastRunId += 1;
     this.#runs.set(this.#lastRunId, playedRun);
