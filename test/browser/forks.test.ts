@@ -32,6 +32,14 @@ inBrowser('the menu of the second ring forks the run that this ring shows', asyn
   await page.close();
 });
 
+inBrowser('a fork that moves the later crashes says so', async (t) => {
+  const { page } = await open();
+  await chooseInMenu(page, 120, 5, 'Pause');
+  t.regex(await page.locator('[data-moved-faults]').innerText(), /n3 down at 175 instead of n8/);
+  t.notRegex(await page.locator('h1').innerText(), /remains/);
+  await page.close();
+});
+
 inBrowser('a fork cites no earlier failure, a long key is cut, and the seeds have an end', async (t) => {
   const { page, complaints } = await open();
   await chooseInMenu(page, 300, 7, 'Crash');

@@ -15,6 +15,7 @@ import {
   slowDown,
 } from '../../src/web/branches/fault-changes.ts';
 import { delayPacket, deliverFirst, dropPacket } from '../../src/web/branches/packet-changes.ts';
+import { describeMovedFaults } from '../../src/web/world/fault-intervals.ts';
 import { playTestcase } from './play-testcase.ts';
 
 const AT = 60;
@@ -80,6 +81,13 @@ test('a fork without some faults is named by those that it lacks, and not by oth
     playTestcase('read.conf', 1, [added, ...changes]),
   ];
   t.regex(describeChanges(changes, before.playback, after.playback), /^without “n[23]( n3)? down” at 225$/);
+});
+
+test('a fork says if the faults of its testcase hit other nodes, and only then', (t) => {
+  const describe = (change: ScenarioChange) =>
+    describeMovedFaults(playTestcase('read.conf').playback, playTestcase('read.conf', 1, [change]).playback);
+  t.regex(describe({ at: 120, pause: 'n5' }), /: n3 down at 175 instead of n8; .* at 225 instead of /);
+  t.is(describe({ at: 300, crash: 'n7' }), '');
 });
 
 function playText(file: string, text: string): ReturnType<typeof playTestcase> {

@@ -11,12 +11,16 @@ import CopyButton from '../controls/copy-button.vue';
 import { usePlayer } from '../player/player.ts';
 import { speedToFollow } from '../player/speeds.ts';
 import LegibleText from '../style/legible-text.vue';
+import { describeMovedFaults } from '../world/fault-intervals.ts';
 import { describeUnmetExpectations } from './unmet-expectations.ts';
 
 const props = defineProps<{ branch: Branch; getLink: () => Promise<string> }>();
 
 const player = usePlayer();
 const { outcome, comparison, selectedFinding, findingsInOrder } = player;
+const movedFaults = computed(
+  () => props.branch.parent && describeMovedFaults(props.branch.parent.playback, props.branch.playback),
+);
 /** What the current fork does to clients; undefined for the original run. */
 const forkEffect = computed(() => {
   const effect = comparison.value && describeComparison(comparison.value);
@@ -25,7 +29,7 @@ const forkEffect = computed(() => {
   if (finding === undefined || finding.isLostKey || finding.to < props.branch.forkedAt)
     return 'Every operation ends as before';
   const remains = props.branch.parent?.findings.some(({ what }) => what === finding.what);
-  return remains ? `The failure remains. ${finding.what}` : finding.what;
+  return remains && !movedFaults.value ? `The failure remains. ${finding.what}` : finding.what;
 });
 
 /** A note that the selected failure is expected, since some testcases demonstrate a failure on purpose. */
@@ -92,6 +96,7 @@ async function forkWithoutCause() {
       </template>
       <LegibleText v-else :text="unmetExpectations ?? (damage ? '' : branch.survival)" />
     </h1>
+    <p v-if="movedFaults" class="small moved" data-moved-faults><LegibleText :text="movedFaults" /></p>
     <div class="buttons">
       <button
         v-if="selectedFinding && !branch.parent"
@@ -143,6 +148,7 @@ h1 {
 }
 .what { font-weight: 560; }
 .damage { color: var(--bad); }
+.moved { margin: 0; color: var(--warning); }
 .why, .name { color: var(--soft); }
 .buttons { display: flex; flex-wrap: wrap; align-items: center; gap: 0.4rem 0.5rem; }
 .buttons button { min-height: 32px; }
