@@ -40,8 +40,9 @@ const getLink = useUrlSync(player, () => openTestcase(DEFAULT_TESTCASE));
 useKeyboardShortcuts(player);
 const isDraggingFile = useDroppedFiles(player);
 
-function toggleLessons() {
-  showsLessons.value = !showsLessons.value && player.lesson.value === undefined;
+/** Ends the current lesson, and shows or hides the list of all. */
+function listLessons(isShown: boolean) {
+  showsLessons.value = isShown;
   player.lesson.value = undefined;
 }
 
@@ -52,7 +53,7 @@ async function openTestcase(file: string): Promise<boolean> {
 </script>
 
 <template>
-  <PageHeader @run="openTestcase" @lessons="toggleLessons" />
+  <PageHeader @run="openTestcase" @lessons="listLessons(!showsLessons && !player.lesson.value)" />
   <main class="run-page" :aria-busy="player.isBusy.value">
     <ErrorAlert />
     <p v-if="player.progress.value > 0" class="progress" role="status" data-progress>
@@ -60,7 +61,10 @@ async function openTestcase(file: string): Promise<boolean> {
         class="small muted">{{ Math.round(player.progress.value * 100) }} % simulated</span> <button
         type="button" class="small" data-cancel @click="simulator.cancel()">Cancel</button>
     </p>
-    <LessonGuide v-if="showsLessons || player.lesson.value" :open-testcase="openTestcase" @close="toggleLessons" />
+    <LessonGuide
+      v-if="showsLessons || player.lesson.value" :open-testcase="openTestcase"
+      @list="listLessons(true)" @close="listLessons(false)"
+    />
     <HistoryView
       v-if="player.history.value"
       :history="player.history.value" can-close

@@ -112,6 +112,29 @@ inBothBrowsers(
   },
 );
 
+inBothBrowsers('a link without its forks is compared with the run as written', async (t, page) => {
+  await openPlayer(page);
+  await crash(page, 9, 200);
+  await crash(page, 5, 225);
+  await page.evaluate(`location.hash = location.hash.replace(/&forks=[^&]*/, '')`);
+  await shows(page, '[data-divergence]', 'diverges from as written');
+  await linkHas(page, 'forks=');
+  const view = await readView(page);
+  await page.reload();
+  await shows(page, 'h1', 'n5 crashes at 225');
+  t.deepEqual(await readView(page), view);
+});
+
+inBothBrowsers('a reloaded lesson leads back to the list of all', async (t, page) => {
+  await openPlayer(page);
+  await click(page, 'button::-p-text(Lessons)');
+  await click(page, '.lesson-list button');
+  await linkHas(page, 'lesson=0');
+  await page.reload();
+  await click(page, 'button::-p-text(all lessons)');
+  t.regex(await textOf(page, '[data-lessons] h2'), /^\d+ lessons$/);
+});
+
 const EDITOR = '[data-scenario] >>> .cm-content';
 const TYPO = 'title: Mine 0/+ # kept\ncluster: { nodes: 3 }\nfaults: [{ at: 300, crash: n9 }]\nend: 500';
 
@@ -125,20 +148,26 @@ async function typeScenario(page: Page, text: string) {
   await page.keyboard.type(text);
 }
 
-inBothBrowsers('typed text survives a change of tab and its own run, and is no shortcut', async (t, page) => {
-  await openPlayer(page);
-  await click(page, '[data-tab="events"]');
-  await page.type('[data-event-search]', 'crashes');
-  const text = TYPO.replace('n9', 'n3');
-  await typeScenario(page, text);
-  await click(page, '[data-tab="events"]');
-  t.is(await page.$eval('[data-event-search]', ({ value }) => value), 'crashes');
-  await until(page, `/^\\d of/.test(document.querySelector('#detail [role="status"]').textContent)`);
-  await click(page, '[data-tab="scenario"]');
-  await click(page, '[data-run]');
-  await shows(page, 'h1', 'the group went through 1 crash');
-  t.is(await textOf(page, EDITOR), text.replaceAll('\n', ''));
-});
+inBothBrowsers(
+  'typed text survives other tabs, a reload and its run, and is no shortcut',
+  async (t, page) => {
+    await openPlayer(page);
+    await click(page, '[data-tab="events"]');
+    await page.type('[data-event-search]', 'crashes');
+    const text = TYPO.replace('n9', 'n3');
+    await typeScenario(page, text);
+    await click(page, '[data-tab="events"]');
+    t.is(await page.$eval('[data-event-search]', ({ value }) => value), 'crashes');
+    await until(page, `/^\\d of/.test(document.querySelector('#detail [role="status"]').textContent)`);
+    await click(page, '[data-tab="scenario"]');
+    await linkHas(page, 'tab=scenario');
+    await page.reload();
+    await shows(page, '.scenario', 'Your text.');
+    await click(page, '[data-run]');
+    await shows(page, 'h1', 'the group went through 1 crash');
+    t.is(await textOf(page, EDITOR), text.replaceAll('\n', ''));
+  },
+);
 
 inBothBrowsers('on a phone and after a damaged link, a typo is in view with its line', async (t, page) => {
   await page.setViewport({ width: 390, height: 844 });

@@ -7,7 +7,7 @@ import { usePlayer } from '../player/player.ts';
 import { LESSONS } from './lessons.ts';
 
 const props = defineProps<{ openTestcase: (file: string) => Promise<boolean> }>();
-const emit = defineEmits<{ close: [] }>();
+const emit = defineEmits<{ close: []; list: [] }>();
 
 // The player ends the lesson when it shows another run.
 const player = usePlayer();
@@ -35,7 +35,7 @@ function goToStep(position: number, index = lessonIndex.value) {
   <section class="lessons panel" aria-label="Lessons" data-lessons>
     <div class="row">
       <h2>{{ lesson?.title ?? `${LESSONS.length} lessons` }}</h2>
-      <button v-if="lesson" type="button" class="small quiet" @click="player.lesson.value = undefined">all lessons</button>
+      <button v-if="lesson" type="button" class="small quiet" @click="emit('list')">all lessons</button>
       <button
         type="button" class="small quiet" aria-label="Close the lessons"
         @click="emit('close')"

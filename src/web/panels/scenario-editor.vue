@@ -1,14 +1,27 @@
 <script lang="ts">
-import { reactive } from 'vue';
+import { reactive, watch } from 'vue';
+import { attempt } from '../../base/lib/attempt.ts';
 
-/** What the user has typed, by the run that was shown. It outlasts a change of the tab or of the run. */
-const drafts = reactive(new Map<string, string>());
+const STORAGE_KEY = 'orrery-drafts';
+/** What the user has typed, by the run that was shown. It outlasts a change of the tab or of the run, and a reload. */
+const drafts = reactive(
+  attempt(() => new Map<string, string>(JSON.parse(sessionStorage.getItem(STORAGE_KEY) ?? '[]'))) ??
+    new Map<string, string>(),
+);
+watch(drafts, () => {
+  const isSaved = attempt(() => {
+    sessionStorage.setItem(STORAGE_KEY, JSON.stringify([...drafts]));
+    return true;
+  });
+  // If storage is blocked or full, the browser asks before it leaves the page.
+  window.onbeforeunload = isSaved || drafts.size === 0 ? null : (event) => event.preventDefault();
+});
 </script>
 
 <script setup lang="ts">
 // The "scenario" tab of a page that can simulate, where the user edits the testcase and runs it.
 
-import { computed, ref, shallowRef, watch } from 'vue';
+import { computed, ref, shallowRef } from 'vue';
 import { usePlayer } from '../player/player.ts';
 import { addExtension } from '../testcases/add-extension.ts';
 import { InvalidInput } from '../simulator/run-source.ts';

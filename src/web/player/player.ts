@@ -200,8 +200,9 @@ export class Player {
         const parent = branches[index];
         const changes = [...(parent?.changes ?? []), ...added];
         if (findBranch(branches, changes) !== undefined) continue;
+        const siblings = reusable.filter((branch) => branch.parent === parent);
         branches.push(
-          findBranch(reusable, changes) ?? (await openBranch(this.runSource, toRequest(changes), parent)),
+          findBranch(siblings, changes) ?? (await openBranch(this.runSource, toRequest(changes), parent)),
         );
         if (loadId !== this.#lastLoadId) return false;
       }
