@@ -31,7 +31,7 @@ export function formatFactWarnings(facts: RunFacts): readonly string[] {
   const { groups, falseRemovals } = facts.figures;
   const split =
     facts.settings.knockEveryRounds === 0 && falseRemovals > 0
-      ? `the group has SPLIT for good into ${groups} parts; with the setting knockEveryRounds=4, nodes keep contacting removed members`
+      ? `the group has SPLIT for good into ${groups} parts; to let them rejoin, set knockEveryRounds=4, which makes nodes contact removed members`
       : `the group is SPLIT into ${groups} parts at the end`;
   return [
     formatLostKeys(facts),

@@ -108,11 +108,16 @@ export class ClusterPainter {
 
   #paintPeriods({ ctx, width, toX }: Frame): void {
     const { periods, servers, finalReadsFrom } = this.#cluster;
-    const paintBar = (word: string, color: string, [x, y, barWidth, height]: Box): void => {
-      this.#fill(ctx, 'stage', 1, [x, y, barWidth, height]);
-      this.#fill(ctx, color, 0.45, [x, y, barWidth, height]);
-      ctx.fillStyle = this.#palette.getColor('ink');
-      if (ctx.measureText(word).width + 8 < barWidth) ctx.fillText(word, x + 4, y + height / 2);
+    const paintBar = (color: string, box: Box): void => {
+      this.#fill(ctx, 'stage', 1, box);
+      this.#fill(ctx, color, 0.45, box);
+    };
+    const labels: { word: string; color: string; x: number; endX: number }[] = [];
+    const paintFault = (word: string, color: string, x: number, barWidth: number): void => {
+      paintBar(color, [x, 1, barWidth, FAULTS_HEIGHT - 2]);
+      const endX = x + ctx.measureText(word).width + 8;
+      if (endX < x + barWidth && labels.every((other) => other.endX <= x || other.x >= endX))
+        labels.push({ word, color, x, endX });
     };
     const toSpan = (from: number, to: number): readonly [x: number, width: number] => {
       const x = Math.max(LABEL_WIDTH - 2, toX(from));
@@ -126,13 +131,18 @@ export class ClusterPainter {
         for (const y of lanes) this.#fill(ctx, color, 1, [x, y - 13, barWidth, 4]);
         continue;
       }
-      paintBar(word, color, [x, 1, barWidth, FAULTS_HEIGHT - 2]);
+      paintFault(word, color, x, barWidth);
       this.#fill(ctx, color, 0.12, [x, FAULTS_HEIGHT, barWidth, PLOT_HEIGHT]);
-      for (const y of lanes) paintBar('', color, [x, y - 9, barWidth, 21]);
+      for (const y of lanes) paintBar(color, [x, y - 9, barWidth, 21]);
     }
-    if (finalReadsFrom === undefined) return;
-    const [x, barWidth] = toSpan(finalReadsFrom, Infinity);
-    paintBar('final reads', 'line-strong', [x, 1, barWidth, FAULTS_HEIGHT - 2]);
+    if (finalReadsFrom !== undefined)
+      paintFault('final reads', 'line-strong', ...toSpan(finalReadsFrom, Infinity));
+    // Faults overlap, so the labels come last, each on its own color.
+    for (const { word, color, x, endX } of labels) {
+      paintBar(color, [x, 1, endX - x, FAULTS_HEIGHT - 2]);
+      ctx.fillStyle = this.#palette.getColor('ink');
+      ctx.fillText(word, x + 4, FAULTS_HEIGHT / 2);
+    }
   }
 
   /** A message that is never received ends halfway. */

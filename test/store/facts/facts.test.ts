@@ -61,7 +61,7 @@ test('a split group is reported with the setting that heals it', (t) => {
   t.like(split, {
     members: '10 different rings of 1, with 10 nodes running; a live node was removed 90 times',
   });
-  t.regex(split.warnings.join(), /SPLIT for good into 10 parts; with the setting knockEveryRounds=4/);
+  t.regex(split.warnings.join(), /SPLIT for good into 10 parts; to let them rejoin, set knockEveryRounds=4/);
   t.deepEqual(run(deaf, 'knockEveryRounds: 4').warnings, []);
 });
 
