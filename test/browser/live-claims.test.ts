@@ -132,11 +132,34 @@ inBrowser(
     await headline(page, warning);
     t.regex(await page.locator('[data-cluster]').innerText(), /2 of 4 nodes up/);
     await cluster.kill([2, 3], 'SIGCONT');
+    await page.locator('[data-prefix]').fill('k1');
+    await page.getByRole('button', { name: 'Next' }).click();
     cluster.signalController('SIGSTOP');
     await page.getByText('The controller does not reply').waitFor();
     t.notRegex(await page.locator('body').innerText(), /safe|nodes up/);
     cluster.signalController('SIGCONT');
     await headline(page, SAFE);
+    await listed(page).getByText('k150').waitFor();
+    t.is(await page.locator('[data-prefix]').inputValue(), 'k1');
+    await page.close();
+  },
+);
+
+inBrowser(
+  'a hidden page withdraws its claims, and knows no times of a fault that it has missed',
+  async (t) => {
+    const page = await openSafe();
+    const setHidden = (isHidden: boolean) =>
+      page.evaluate(`Object.defineProperty(document, 'hidden', { value: ${isHidden}, configurable: true });
+      document.dispatchEvent(new Event('visibilitychange'))`);
+    await signal(2, 'pause');
+    await card(page, 2, 'paused');
+    await setHidden(true);
+    t.notRegex(await page.locator('body').innerText(), /keys are|nodes up/);
+    await signal(2, 'continue');
+    await setHidden(false);
+    await headline(page, SAFE);
+    t.is(await page.locator('[data-fault="2"]').first().locator('td').last().innerText(), 'not known');
     await page.close();
   },
 );
@@ -242,5 +265,26 @@ inBrowser('a cache shows capacity, use, evictions and holders, and counts no exp
     return (await cards(page).first().innerText()).includes('1 cached') || undefined;
   });
   await card(page, 1, '0 cached');
+  for (const name of ['Random data', 'Remove n4']) {
+    await page.getByRole('button', { name }).click();
+    t.regex(await page.locator('dialog[open]').innerText(), /have a capacity.*evict/);
+    await page.getByRole('button', { name: 'Cancel' }).click();
+  }
+  await page.close();
+});
+
+inBrowser('Get shows the stored value, although the nodes have cached an older one', async (t) => {
+  const cached = await TestCluster.start(2, ['--cache', 'ttl', '--cache-ttl-ms', '600000']);
+  t.teardown(() => cached.stop());
+  await store(cached, 'greeting');
+  for (const node of cached.nodes) await send('GET', `http://${node}/kv/greeting`);
+  await send('PUT', `http://${cached.node(2)}/kv/greeting`, '{"value":2}');
+  const { page } = await openAt(`${cached.controller}/`);
+  // The controller may ask either node.
+  for (const _ of cached.nodes) {
+    await page.locator('[data-action="get"]').click();
+    await page.locator('[data-request-status]', { hasText: 'get greeting: ' }).waitFor();
+    t.is(await page.locator('[data-value]').inputValue(), '2');
+  }
   await page.close();
 });

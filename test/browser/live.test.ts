@@ -1,4 +1,5 @@
 import test from 'ava';
+import type { Locator, Route } from 'playwright-core';
 import { formatKeyName } from '../../src/web/live/key-name.ts';
 import { send } from '../store/server/clients.ts';
 import { TestCluster } from '../store/server/running.ts';
@@ -139,6 +140,56 @@ inBrowser('the form does not replace a value that it has not shown', async (t) =
   await put(page, 'precious', 'unseen');
   await page.locator('[data-request-status]').getByText('not as shown here').waitFor();
   t.is(JSON.parse((await send('GET', url)).body).value, 'mine');
+  await page.locator('[data-action="get"]').click();
+  await page.locator('[data-action="restore"]').click();
+  await page.locator('[data-action="put"]').click();
+  await page.locator('[data-request-status]').getByText('replicas have it').waitFor();
+  t.is(JSON.parse((await send('GET', url)).body).value, 'unseen');
+  await page.close();
+});
+
+inBrowser('a slow response undoes neither a later request nor typing', async (t) => {
+  const { page } = await openAt(`${cluster.controller}/`);
+  const url = `http://${cluster.node(1)}/kv/slow`;
+  const [key, value] = [page.locator('[data-key]'), page.locator('[data-value]')];
+  const told = (hasText: string) => page.locator('[data-request-status]', { hasText }).waitFor();
+  /** Presses Enter in a field, and holds its request back during `meanwhile`. */
+  const delay = async (field: Locator, meanwhile: () => Promise<void>) => {
+    const held = new Promise<Route>((resolve) => void page.route(/\/kv\/slow/, resolve, { times: 1 }));
+    await field.press('Enter');
+    const route = await held;
+    await meanwhile();
+    await route.continue();
+    await (await route.request().response())?.finished();
+  };
+  await send('PUT', url, '{"value":"old"}');
+  await key.fill('slow');
+  await delay(key, () => value.fill('typed'));
+  await told('get slow: "old"');
+  t.is(await value.inputValue(), 'typed');
+  await key.press('Enter');
+  await page.locator('[data-action="restore"]').click();
+  await delay(value, async () => {
+    await key.press('Enter');
+    await told('get slow: "old"');
+  });
+  await value.press('Enter');
+  await told('not as shown here');
+  t.is(JSON.parse((await send('GET', url)).body).value, 'typed');
+  await page.close();
+});
+
+inBrowser('the form stays in place when another key is selected', async (t) => {
+  const { page } = await openAt(`${cluster.controller}/`, { width: 1366, height: 900 });
+  await green(page, SIZE);
+  const get = page.locator('[data-action="get"]');
+  await put(page, 'placed', '1');
+  await cards(page, '[data-has-key="true"]').nth(2).waitFor();
+  const box = await get.boundingBox();
+  await page.locator('[data-key]').fill('absent');
+  await get.click({ delay: 100 });
+  t.deepEqual(await get.boundingBox(), box);
+  await page.locator('[data-request-status]', { hasText: 'get absent: there is no such key' }).waitFor();
   await page.close();
 });
 

@@ -19,6 +19,7 @@ export interface NodeCard {
   readonly share: number | undefined;
   /** Undefined unless the node is up. */
   readonly reportedStatus: NodeStatus | undefined;
+  readonly unreadyReason: string | undefined;
   /** The nodes that suspect this node or have removed it. Empty unless this node is an owner. */
   readonly suspectedBy: readonly number[];
   /** Whether another node knows a newer epoch of the ring. */
@@ -29,6 +30,11 @@ export interface NodeCard {
 export function createCards({ update: { nodes, ring }, statuses }: ClusterState): readonly NodeCard[] {
   const getState = (info: ProcessInfo) => getNodeState(info, statuses.get(info.address));
   const upStatuses = nodes.flatMap((info) => (getState(info) === 'up' && statuses.get(info.address)) || []);
+  // The ring is fetched after the statuses, so its epoch may be newer although no node was behind.
+  const newestEpoch = Math.max(...upStatuses.map(({ epoch }) => epoch?.number ?? 0));
+  const paused = nodes.flatMap(({ node_id: id, status }) => (status === 'paused' ? (id ?? []) : []));
+  // A node cannot tell a paused owner from a lost one, and would advise removing it.
+  const advice = paused.length === 0 ? undefined : `first press Continue on ${formatNodeList(paused)}`;
   return nodes.map((processInfo) => {
     const { node_id: id, address, starts: startCount, pid, leaving } = processInfo;
     const nodeState = getState(processInfo);
@@ -48,10 +54,16 @@ export function createCards({ update: { nodes, ring }, statuses }: ClusterState)
       pid: pid ?? undefined,
       waitsFor: ringRole === 'joining' || ringRole === 'leaving' ? awaited : [],
       share: member?.share,
+      unreadyReason: reportedStatus?.detail && (advice ?? reportedStatus.detail),
       suspectedBy: suspecting.map(({ node_id }) => node_id),
-      isBehind: reportedStatus?.epoch != null && reportedStatus.epoch.number < (ring?.epoch ?? 0),
+      isBehind: reportedStatus?.epoch != null && reportedStatus.epoch.number < newestEpoch,
     };
   });
+}
+
+/** Whether the nodes evict keys when they are full. */
+export function hasCapacity(cards: readonly NodeCard[]): boolean {
+  return cards.some(({ reportedStatus }) => reportedStatus?.capacity !== undefined);
 }
 
 function seesAlive({ members }: NodeStatus, node: number | null): boolean {

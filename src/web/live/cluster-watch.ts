@@ -42,17 +42,24 @@ export class ClusterWatch {
   /** A hidden page stays disconnected, because browsers allow only six connections per server across all tabs. */
   readonly reconnect = (): void => {
     this.#connection.abort();
+    this.#forgetState();
     if (document.hidden) return;
     this.#connection = new AbortController();
     void this.#keepConnected(this.#connection.signal);
   };
+
+  /** A fault may be detected or overcome while the stream is down, so its missing times stay unknown. */
+  #forgetState(): void {
+    this.state.value = undefined;
+    this.faults.value = this.faults.value.map((fault) => ({ ...fault, isObserved: false }));
+  }
 
   async #keepConnected(signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
       const connectionProblem = await this.#receive(signal);
       if (signal.aborted) return;
       this.connectionProblem.value = connectionProblem;
-      this.state.value = undefined;
+      this.#forgetState();
       await new Promise((resolve) => setTimeout(resolve, RECONNECT_MS));
     }
   }

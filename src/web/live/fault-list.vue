@@ -13,6 +13,7 @@ const props = defineProps<{
 const emit = defineEmits<{ replay: [fault: Fault] }>();
 
 const MAX_ROWS = 6;
+const UNKNOWN_TIME = 'not known';
 
 /** Takes Unix times in seconds. Returns at least 1, because node status arrives only once a second. */
 const secondsBetween = (from: number | undefined, to: number | undefined) =>
@@ -20,11 +21,14 @@ const secondsBetween = (from: number | undefined, to: number | undefined) =>
 
 /** The text for a fault that has no detection time. */
 function explainMissingDetection({ isObserved, resumedAt }: Fault): string {
-  if (!isObserved) return 'not observed';
+  if (!isObserved) return UNKNOWN_TIME;
   return resumedAt === undefined ? '…' : 'ended before detection';
 }
 
-const hasRecoveryStarted = ({ isObserved, resumedAt }: Fault) => isObserved && resumedAt !== undefined;
+function explainMissingRecovery({ isObserved, resumedAt }: Fault): string {
+  if (resumedAt === undefined) return '–';
+  return isObserved ? '…' : UNKNOWN_TIME;
+}
 
 /** The most recent faults, with bars that are scaled to the longest duration among them. */
 const rows = computed(() => {
@@ -52,7 +56,7 @@ const rows = computed(() => {
 
 <template>
   <figure data-faults>
-    <figcaption><b>After a fault</b> <span class="small muted">in seconds</span></figcaption>
+    <figcaption><b>After a fault</b> <span class="small muted">in seconds, as timed by this page</span></figcaption>
     <p v-if="rows.length === 0" class="small muted">Pause or kill a node to see how fast the others detect it.</p>
     <table v-else class="small numbers">
       <thead><tr><th>fault</th><th>detected after</th><th>recovered after</th></tr></thead>
@@ -71,7 +75,7 @@ const rows = computed(() => {
             <i class="detection" :style="{ width: row.detectionBarWidth }"></i>{{ row.detectionSeconds ?? explainMissingDetection(row) }}
           </td>
           <td>
-            <i class="recovery" :style="{ width: row.recoveryBarWidth }"></i>{{ row.recoverySeconds ?? (hasRecoveryStarted(row) ? '…' : '–') }}
+            <i class="recovery" :style="{ width: row.recoveryBarWidth }"></i>{{ row.recoverySeconds ?? explainMissingRecovery(row) }}
           </td>
         </tr>
       </tbody>

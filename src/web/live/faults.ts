@@ -9,7 +9,7 @@ export interface Fault {
   /** `ended` means that the process exited. */
   readonly kind: 'paused' | 'ended';
   readonly beganAt: number;
-  /** Whether the page was open when the fault began. If not, `detectedAt` and `recoveredAt` stay unknown. */
+  /** Whether the page has been connected since the fault began. If not, missing times stay unknown. */
   readonly isObserved: boolean;
   /** When all other nodes had suspected or removed the node; undefined if that has not happened. */
   readonly detectedAt: number | undefined;

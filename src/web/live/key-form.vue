@@ -11,7 +11,7 @@ import type ConfirmDialog from '../controls/confirm-dialog.vue';
 import SteadyButton from '../controls/steady-button.vue';
 import { makeLegible } from '../style/legible.ts';
 import LegibleText from '../style/legible-text.vue';
-import type { NodeCard } from './card.ts';
+import { hasCapacity, type NodeCard } from './card.ts';
 import type { ControllerClient, ControllerResponse } from './controller-client.ts';
 import { describeKeyFailure, encodeKey, formatValueBody, isAddressable } from './controller-client.ts';
 import { formatKeyName } from './key-name.ts';
@@ -47,23 +47,41 @@ const valueRows = computed(() =>
 );
 const message = ref('');
 const isBusy = ref(false);
+/** Typed text that was replaced before it was stored, or ''. */
+const draft = ref('');
+/** The text that the form has last read or written. Any other was typed. */
+let untypedText = value.value;
+let requestCount = 0;
+
+function showValue(text: string): void {
+  if (![untypedText, text, ''].includes(value.value)) draft.value = value.value;
+  value.value = untypedText = text;
+}
+
+function restoreDraft(): void {
+  [value.value, draft.value] = [draft.value, value.value === untypedText ? '' : value.value];
+}
 
 /** Shows a key that was chosen elsewhere on the page, with its own value. */
 function choose(chosenKey: string): void {
-  [key.value, value.value, lastShown.value] = [chosenKey, '', undefined];
+  [key.value, lastShown.value] = [chosenKey, undefined];
+  showValue('');
   void getKey();
 }
 defineExpose({ choose });
 
 const formatName = (keyName: string) => shorten(formatKeyName(keyName), MAX_SHOWN_LENGTH);
 
-/** Runs an operation with the buttons disabled, and shows the text that it returns in the status line. */
-async function runWithStatus(label: string, operation: () => Promise<string>) {
+/** Awaits a request with the buttons disabled. Unless a later one has begun, calls `apply`, which returns the status line. */
+async function runWithStatus<T>(label: string, request: Promise<T>, apply: (result: T) => string) {
+  const requestNumber = ++requestCount;
   isBusy.value = true;
   message.value = `${label} …`;
-  message.value = `${label}: ${await operation()}`;
-  isBusy.value = false;
+  const result = await request;
   emit('requestDone');
+  if (requestNumber !== requestCount) return;
+  message.value = `${label}: ${apply(result)}`;
+  isBusy.value = false;
 }
 
 function describeWrite(response: ControllerResponse, method: 'PUT' | 'DELETE'): string {
@@ -88,13 +106,8 @@ async function requestKey(
     return;
   }
   emit('select', keyName);
-  await runWithStatus(`${method.toLowerCase()} ${formatName(keyName)}`, async () => {
-    const response = await props.controller.request(
-      method,
-      `/kv/${encodeKey(keyName)}${query}`,
-      body,
-      headers,
-    );
+  const request = props.controller.request(method, `/kv/${encodeKey(keyName)}${query}`, body, headers);
+  await runWithStatus(`${method.toLowerCase()} ${formatName(keyName)}`, request, (response) => {
     if (response.status === 200 || response.status === 201) return onSuccess(response, keyName);
     if (response.status === 412)
       return 'nothing was changed, since the key is not as shown here: press Get first';
@@ -106,11 +119,13 @@ async function requestKey(
 }
 
 function getKey(): Promise<void> {
-  return requestKey('GET', {}, ({ text, headers }, keyName) => {
+  const textBefore = value.value;
+  // At the default level, a node may answer from a stale cache.
+  return requestKey('GET', { query: '?level=linearizable' }, ({ text, headers }, keyName) => {
     const { value: storedValue } = JSON.parse(text) as { readonly value: unknown };
     const expires = Number(headers?.get('record-expires')) || undefined;
-    if (key.value === keyName) {
-      value.value = formatTypedValue(storedValue);
+    if (key.value === keyName && value.value === textBefore) {
+      showValue(formatTypedValue(storedValue));
       lastShown.value = { key: keyName, etag: headers?.get('etag') ?? '', expires };
     }
     const json = stringifyDeep(storedValue);
@@ -121,12 +136,14 @@ function getKey(): Promise<void> {
 }
 
 function putKey(): Promise<void> {
+  const text = value.value;
   const { etag, expires } = shown.value ?? {};
   const condition =
     etag === undefined
       ? { headers: { 'if-none-match': '*' } }
       : { query: '?keep_ttl=true', headers: { 'if-match': etag } };
-  return requestKey('PUT', { ...condition, body: formatValueBody(value.value) }, (response, keyName) => {
+  return requestKey('PUT', { ...condition, body: formatValueBody(text) }, (response, keyName) => {
+    untypedText = text;
     lastShown.value = { key: keyName, etag: response.headers?.get('etag') ?? '', expires };
     return describeWrite(response, 'PUT');
   });
@@ -154,18 +171,28 @@ function confirmDelete(): void {
   );
 }
 
-async function putRandomKeys() {
-  await runWithStatus(`put ${RANDOM_KEY_COUNT} random keys`, async () => {
-    const numbers = [...crypto.getRandomValues(new Uint16Array(RANDOM_KEY_COUNT))];
-    const responses = await Promise.all(
-      numbers.map((number) =>
-        props.controller.request('PUT', `/kv/random-${number.toString(36)}`, formatValueBody(`${number}`), {
-          'if-none-match': '*',
-        }),
-      ),
-    );
-    return `${responses.filter(({ status }) => status === 200 || status === 201).length} were written`;
-  });
+function confirmRandomKeys(): void {
+  const question = {
+    title: `Put ${RANDOM_KEY_COUNT} random keys?`,
+    text: 'These nodes have a capacity. A full node evicts other keys to make room, and their values cannot be restored.',
+    action: 'Put random keys',
+  };
+  if (hasCapacity(props.cards)) props.confirmDialog?.open(question, putRandomKeys);
+  else putRandomKeys();
+}
+
+function putRandomKeys(): void {
+  const requests = [...crypto.getRandomValues(new Uint16Array(RANDOM_KEY_COUNT))].map((number) =>
+    props.controller.request('PUT', `/kv/random-${number.toString(36)}`, formatValueBody(`${number}`), {
+      'if-none-match': '*',
+    }),
+  );
+  void runWithStatus(
+    `put ${RANDOM_KEY_COUNT} random keys`,
+    Promise.all(requests),
+    (responses) =>
+      `${responses.filter(({ status }) => status === 200 || status === 201).length} were written`,
+  );
 }
 </script>
 
@@ -176,7 +203,7 @@ async function putRandomKeys() {
       <input
         v-model="key"
         type="text" class="mono" autocomplete="off" autocapitalize="off" data-key
-        @keydown.enter.prevent="getKey" @change="emit('select', key)"
+        @keydown.enter.prevent="getKey" @input="emit('select', key)"
       />
     </label>
     <label>
@@ -186,9 +213,6 @@ async function putRandomKeys() {
         @keydown.enter.exact="putOnEnter"
       ></textarea>
     </label>
-    <p v-if="shown?.expires !== undefined" class="small expiry" data-expiry>
-      Expires at {{ new Date(shown.expires).toLocaleString() }}. Put keeps that time.
-    </p>
     <span class="buttons">
       <SteadyButton type="submit" class="primary" :disabled="isBusy || key === ''" data-action="put">Put</SteadyButton>
       <SteadyButton :disabled="isBusy || key === ''" data-action="get" @click="getKey">Get</SteadyButton>
@@ -196,8 +220,12 @@ async function putRandomKeys() {
         :disabled="isBusy || key === ''" data-action="delete"
         @click="confirmDelete"
       >Delete</SteadyButton>
-      <SteadyButton :disabled="isBusy" data-action="random" @click="putRandomKeys">Random data</SteadyButton>
+      <SteadyButton :disabled="isBusy" data-action="random" @click="confirmRandomKeys">Random data</SteadyButton>
+      <button v-if="draft !== ''" type="button" data-action="restore" @click="restoreDraft">Restore typed value</button>
     </span>
+    <p v-if="shown?.expires !== undefined" class="small expiry" data-expiry>
+      Expires at {{ new Date(shown.expires).toLocaleString() }}. Put keeps that time.
+    </p>
     <p class="small message" role="status" data-request-status><LegibleText :text="message" /></p>
   </form>
 </template>

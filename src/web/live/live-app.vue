@@ -8,7 +8,7 @@ import { formatCount } from '../../base/lib/words.ts';
 import BrandMark from '../controls/brand-mark.vue';
 import ConfirmDialog from '../controls/confirm-dialog.vue';
 import ThemeButton from '../controls/theme-button.vue';
-import { createCards, findLostOwners } from './card.ts';
+import { createCards, findLostOwners, hasCapacity } from './card.ts';
 import { ClusterDetails } from './cluster-details.ts';
 import { ClusterWatch } from './cluster-watch.ts';
 import { ControllerClient, describeFailure } from './controller-client.ts';
@@ -43,8 +43,11 @@ const keyForm = ref<InstanceType<typeof KeyForm>>();
 const confirmDialog = ref<InstanceType<typeof ConfirmDialog>>();
 /** The current Unix time, updated once a second. */
 const nowMs = ref(Date.now());
+/** The form and the list outlast a disconnection, with what was typed into them. */
+const hasConnected = ref(false);
 let refreshTimer = 0;
 
+const isShown = computed(() => hasConnected.value && connectionProblem.value === undefined);
 const latestReport = computed(() => state.value?.update);
 const cards = computed(() => (state.value === undefined ? [] : createCards(state.value)));
 const lostOwners = computed(() => (state.value === undefined ? [] : findLostOwners(state.value)));
@@ -63,7 +66,11 @@ const keysRevision = computed(() =>
   JSON.stringify(cards.value.map(({ reportedStatus }) => reportedStatus?.ranges)),
 );
 
-watch(state, (current) => current && details.update(current));
+watch(state, (current) => {
+  if (current === undefined) return;
+  hasConnected.value = true;
+  details.update(current);
+});
 
 function refreshEverySecond() {
   nowMs.value = Date.now();
@@ -114,12 +121,14 @@ function confirmRemove(node: number) {
     return;
   }
   const isUp = cards.value.some((card) => card.node === node && card.nodeState === 'up');
+  const mayEvict = hasCapacity(cards.value);
   const sentences = [
     ...(isUp ? [] : [`n${node} is not up, and leaves only when it is back.`]),
     'It hands its keys to the other nodes, leaves the ring, and its process ends.',
+    ...(mayEvict ? ['The nodes have a capacity, so this may evict keys for good.'] : []),
     leftCount < replicaCount.value
       ? `Keys lose copies: each will have only ${leftCount} of ${replicaCount.value} replicas.`
-      : `Each key keeps its ${formatCount(replicaCount.value, 'replica')}.`,
+      : `Each key ${mayEvict ? 'that is not evicted ' : ''}keeps its ${formatCount(replicaCount.value, 'replica')}.`,
   ];
   confirmDialog.value?.open(
     {
@@ -190,7 +199,7 @@ function handleSignal(action: 'pause' | 'continue' | 'kill', node: number) {
         </div>
         <HourBand :faults="faults" :now="nowMs / 1_000" />
       </template>
-      <section v-show="state" class="nodes" aria-labelledby="nodes">
+      <section v-show="isShown" class="nodes" aria-labelledby="nodes">
         <div class="head">
           <h2 id="nodes">Nodes</h2>
           <p class="small" role="status">{{ operationStatus }}</p>
@@ -203,7 +212,7 @@ function handleSignal(action: 'pause' | 'continue' | 'kill', node: number) {
           @select="details.toggleNode($event)" @remove="confirmRemove" @signal="handleSignal"
         />
       </section>
-      <div v-show="state" class="columns">
+      <div v-show="isShown" class="columns">
         <section class="panel ring-panel" aria-label="Ring">
           <LiveRing
             :cards="cards" :arcs="arcs" :is-changing="latestReport?.ring?.pending != null"
@@ -222,7 +231,7 @@ function handleSignal(action: 'pause' | 'continue' | 'kill', node: number) {
             :selected-key="selectedKey" :replicas="replicas" :records="records" :cards="cards" :now-ms="nowMs"
           />
           <KeyList
-            v-if="state" :controller="controller" :revision="keysRevision" :replica-count="Math.min(replicaCount, stayingNodes.length)"
+            v-if="hasConnected" :controller="controller" :revision="keysRevision" :replica-count="Math.min(replicaCount, stayingNodes.length)"
             :unasked-nodes="details.unaskedNodes.value" :selected-key="selectedKey" :selected-node="selectedNode"
             @select="keyForm?.choose($event)" @show-all="details.toggleNode(undefined)"
           />

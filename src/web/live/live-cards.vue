@@ -97,11 +97,11 @@ function listCacheStats({ cache, copies }: Partial<NodeStatus> = {}): readonly s
 
 /** Lists anything unusual about a node, or returns '' if there is nothing. */
 function describeProblems(card: NodeCard): string {
-  const { ringRole, waitsFor, suspectedBy, isBehind, nodeState, startCount, reportedStatus } = card;
+  const { ringRole, waitsFor, suspectedBy, isBehind, nodeState, startCount, unreadyReason } = card;
   const waiting = waitsFor.length === 0 ? '' : `, waits for ${formatNodeList(waitsFor)}`;
   return [
     ...(ringRole === undefined || ringRole === 'owner' ? [] : [`${ringRole}${waiting}`]),
-    ...(reportedStatus?.detail === undefined ? [] : [`not ready: ${reportedStatus.detail}`]),
+    ...(unreadyReason === undefined ? [] : [`not ready: ${unreadyReason}`]),
     ...(suspectedBy.length === 0 ? [] : [`suspected by ${suspectedBy.map((id) => `n${id}`).join(', ')}`]),
     ...(isBehind ? ['sees an older ring'] : []),
     ...(nodeState === 'up' && startCount > 1 ? [`started ${startCount} times`] : []),
@@ -141,7 +141,7 @@ const getPauseButton = ({ nodeState }: Pick<NodeCard, 'nodeState'>) =>
           <span v-for="[value, label] in card.stats" :key="label"><b>{{ value }}</b> {{ label }}</span>
         </span>
         <span v-if="card.capacity" class="small numbers" data-capacity>capacity: {{ card.capacity }}</span>
-        <span v-if="card.hasKey" class="small holder">holds the selected key</span>
+        <span class="small holder">{{ card.hasKey ? 'holds the selected key' : '' }}</span>
         <span class="small numbers muted">
           {{ card.address }}<span v-if="card.pid !== undefined" class="pid"> · pid {{ card.pid }}</span>
         </span>
@@ -215,7 +215,8 @@ li.paused, li.silent { border-color: var(--warning); border-style: dashed; }
 .stats { display: grid; grid-template-columns: 1fr 1fr; gap: 0 0.6rem; color: var(--soft); }
 .stats b { color: var(--ink); }
 .warning { color: var(--warning); overflow-wrap: anywhere; }
-.holder { color: var(--accent); }
+/* The empty line keeps its height, so that selecting a key does not move the form. */
+.holder { min-height: 1lh; color: var(--accent); }
 .buttons { display: flex; padding: 0.1rem 0.3rem 0.3rem; }
 .buttons button { min-height: 30px; padding: 0 0.5rem; color: var(--soft); }
 .buttons button:hover:not([aria-disabled="true"]) { color: var(--ink); }

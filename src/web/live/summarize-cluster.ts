@@ -7,7 +7,7 @@
  */
 import { majorityOf } from '../../base/lib/numbers.ts';
 import { formatCount, joinWithAnd } from '../../base/lib/words.ts';
-import { createCards, findLostOwners, formatNodeList, type NodeCard } from './card.ts';
+import { createCards, findLostOwners, formatNodeList, hasCapacity, type NodeCard } from './card.ts';
 import type { ClusterState, RangeCount, RingInfo } from './updates.ts';
 
 export interface ClusterSummary {
@@ -58,16 +58,18 @@ function surveyCluster(cluster: ClusterState, ring: RingInfo, cards: readonly No
   const lacksMajority = (nodes: readonly number[]) =>
     countAbsent(nodes) > countSpareReplicas(Math.min(cluster.update.replica_count, nodes.length));
   const replicaCount = Math.min(cluster.update.replica_count, owners.length);
-  const isCache = cards.some(({ reportedStatus }) => reportedStatus?.capacity !== undefined);
+  const isCache = hasCapacity(cards);
   return {
     lost,
     recovering,
     silent,
     replicaCount,
     isCache,
+    hasReadCache: cards.some(({ reportedStatus }) => reportedStatus?.cache !== undefined),
     isChanging: ring.pending !== null,
     /** During a change of the ring, a request needs a majority in both rings. */
     mayLackMajority: lacksMajority(owners) || lacksMajority(nextOwners),
+    /** A range whose replicas are all absent is counted by no node. */
     mayHideRanges: countAbsent(owners) >= replicaCount,
     /** Owners of an earlier release, with another ring, still counting, or not run by this controller. */
     uncounted: owners.filter((node) => !absent.includes(node) && !countsByNode.has(node)),
@@ -123,18 +125,22 @@ function judgeKeys(survey: Survey, wanted: number): Pick<ClusterSummary, 'headli
     ...describeNodes(survey.silent, 'does not reply', 'do not reply'),
     ...describeNodes(survey.recovering, 'is recovering', 'are recovering'),
   ];
-  const uncounted = describeNodes(survey.uncounted, 'gives no count of keys', 'give no count of keys');
+  const uncounted = describeNodes(
+    survey.uncounted,
+    'gives no count of keys for the current ring',
+    'give no count of keys for the current ring',
+  );
   const explain = (claim: string, reasons: readonly string[], state: ClusterSummary['state']) => ({
     headline: `${claim}: ${reasons.join(', and ')}`,
     state,
   });
   const total = formatKeyCount(sumKeys(ranges));
   const unreadableCount = sumKeys(ranges.filter(({ isReadable }) => !isReadable));
-  if (survey.mayHideRanges)
-    return explain('Part of the ring can be neither read nor counted', outages, 'unreadable');
+  const unlessCached = survey.hasReadCache ? ', except perhaps from a cache' : '';
+  const andMore = survey.mayHideRanges ? ', and there may be more' : '';
   if (uncounted.length === 0 && unreadableCount > 0)
     return explain(
-      `About ${unreadableCount.toLocaleString('en')} of ${total} cannot be read`,
+      `About ${unreadableCount.toLocaleString('en')} of ${total} cannot be read${unlessCached}${andMore}`,
       outages,
       'unreadable',
     );

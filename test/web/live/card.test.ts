@@ -40,6 +40,23 @@ test('a card names the running nodes that suspect or have removed its node, and 
   );
 });
 
+test('nodes that agree are not behind a ring that was fetched later', (t) => {
+  const statuses = new Map([1, 2].map((id) => self(id, [1, 2], { epoch: 0 })));
+  t.like(createCards({ update: processes(['online'], ['online']), statuses }), [
+    { isBehind: false },
+    { isBehind: false },
+  ]);
+});
+
+test('a node that is not ready advises to continue paused nodes, not to remove them', (t) => {
+  const [address, status] = self(1, [1]);
+  const statuses = new Map([[address, { ...status, detail: 'remove-node' }]]);
+  const getReason = (other: ProcessInfo['status']) =>
+    createCards({ update: processes(['online'], [other], [other]), statuses })[0]?.unreadyReason;
+  t.is(getReason('paused'), 'first press Continue on n2 and n3');
+  t.is(getReason('offline'), 'remove-node');
+});
+
 test('an owner without a process is lost, unless it runs elsewhere, or a starting process may be that owner', (t) => {
   const update = processes(['online'], ['offline'], ['online']);
   const findLost = (id: number | null, alive: readonly number[] = []) => {

@@ -118,7 +118,11 @@ test('each claim of the headline holds for all keys', (t) => {
     if (headline.startsWith('The only key')) check(keys.length === 1);
     if (headline.startsWith('There are no keys')) check(keys.length === 0);
     if (total !== undefined && flawPercent === 0)
-      check(Number(total) === keys.length && Number(unreadable) <= keys.length - readableCount);
+      check(
+        (Number(total) === keys.length || headline.includes('there may be more')) &&
+          Number(unreadable) <= keys.length - readableCount,
+      );
+    if (state === 'unreadable' && flawPercent === 0 && keys.length > 0) check(readableCount < keys.length);
     if (isFlawless && keys.length > 0) check(state === 'safe');
     kinds.add(headline.replace(/[:,].*/, '').replace(/\d+/g, 'N'));
   }
@@ -128,7 +132,6 @@ test('each claim of the headline holds for all keys', (t) => {
     'About N keys are readable',
     'About N of N keys cannot be read',
     'Some keys may not be readable',
-    'Part of the ring can be neither read nor counted',
     'It is not known whether all keys can be read',
     'The cache holds N keys',
     'The cache holds about N keys',
@@ -149,9 +152,19 @@ test('a node that gives no counts, as one of 0.12.0 does, is named', (t) => {
       .map(([at, status]) => [at, at === '2' ? status : { ...status, ranges }]),
   );
   t.like(summarizeCluster({ update: processes(['online'], ['online'], ['online']), statuses }), {
-    headline: 'It is not known whether all keys can be read: n2 gives no count of keys',
+    headline: 'It is not known whether all keys can be read: n2 gives no count of keys for the current ring',
     state: 'unknown',
   });
+});
+
+test('keys without a majority may still be read from a cache', (t) => {
+  const [address, status] = self(1, [1]);
+  const ranges = [{ replicas: [1, 2, 3], keys: 5, digest: 9 }];
+  const statuses = new Map([[address, { ...status, ranges, cache: { hits: 0, misses: 1, prefetches: 0 } }]]);
+  t.is(
+    summarizeCluster({ update: processes(['online'], ['paused'], ['paused']), statuses }).headline,
+    'About 5 of 5 keys cannot be read, except perhaps from a cache: n2 and n3 do not reply',
+  );
 });
 
 test('nodes that do not reply are no loss of data, and nodes that are gone for good may be', (t) => {
