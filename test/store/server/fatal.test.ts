@@ -80,9 +80,9 @@ test('an internal error in a running node ends it with 70', async (t) => {
 for (const signal of ['SIGTERM', 'SIGINT'] as const)
   test(`${signal} ends a node during a start that never completes`, async (t) => {
     const folder = temporaryFolder(t);
-    // Simulates a disk that never completes a write.
+    // Simulates a disk that never answers. Like a real request, the timer keeps the waiting code and its open files alive.
     const preload =
-      "const fs = require('node:fs/promises'); fs.readdir = () => { console.log('stalled'); setInterval(() => {}, 1000); return new Promise(() => {}); };";
+      "const fs = require('node:fs/promises'); fs.readdir = () => { console.log('stalled'); return new Promise((resolve) => setInterval(() => resolve, 1000)); };";
     const args = ['--data', join(folder, 'n1')];
     const { node } = await start(t, args, preload);
     await node.says('stalled');
