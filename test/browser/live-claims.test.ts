@@ -123,6 +123,17 @@ inBrowser('a key that is too long gets only the refusal', async (t) => {
   await page.close();
 });
 
+inBrowser('a write avoids a frozen node', async (t) => {
+  const page = await openSafe();
+  const url = `${cluster.controller}/kv/written-while-frozen`;
+  await cluster.kill([1], 'SIGSTOP');
+  const statuses = [(await send('PUT', url, '{"value":1}')).status, (await send('DELETE', url)).status];
+  await cluster.kill([1], 'SIGCONT');
+  t.deepEqual(statuses, [200, 200]);
+  await headline(page, SAFE);
+  await page.close();
+});
+
 inBrowser(
   'frozen nodes get the warning of paused ones, and a frozen controller withdraws all claims',
   async (t) => {

@@ -148,6 +148,26 @@ inBrowser('the form does not replace a value that it has not shown', async (t) =
   await page.close();
 });
 
+inBrowser('a restored value goes to the key for which it was typed', async (t) => {
+  const { page } = await openAt(`${cluster.controller}/`);
+  const status = page.locator('[data-request-status]');
+  const url = (key) => `http://${cluster.node(1)}/kv/${key}`;
+  await send('PUT', url('bystander'), '{"value":"kept"}');
+  await page.locator('[data-key]').fill('drafted');
+  await page.locator('[data-value]').fill('my draft');
+  await page.locator('[data-keys] button', { hasText: 'bystander' }).click();
+  await status.getByText('"kept"').waitFor();
+  await page.locator('[data-action="restore"]').click();
+  await page.locator('[data-action="put"]').click();
+  await status.getByText('replicas have it').waitFor();
+  t.is(JSON.parse((await send('GET', url('bystander'))).body).value, 'kept');
+  t.is(JSON.parse((await send('GET', url('drafted'))).body).value, 'my draft');
+  await send('DELETE', url('drafted'));
+  await page.locator('[data-action="put"]').click();
+  await status.getByText('press Put again').waitFor();
+  await page.close();
+});
+
 inBrowser('a slow response undoes neither a later request nor typing', async (t) => {
   const { page } = await openAt(`${cluster.controller}/`);
   const url = `http://${cluster.node(1)}/kv/slow`;

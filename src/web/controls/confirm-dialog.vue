@@ -38,7 +38,7 @@ defineExpose({ open });
 </template>
 
 <style scoped>
-dialog { width: min(30rem, 92vw); }
+dialog { width: min(30rem, 92vw); overflow-wrap: anywhere; }
 p { margin: 0.5rem 0 1.1rem; color: var(--soft); }
 div { display: flex; justify-content: flex-end; gap: 0.6rem; }
 .destructive { border-color: var(--bad); color: var(--bad); font-weight: 600; }

@@ -47,25 +47,29 @@ const valueRows = computed(() =>
 );
 const message = ref('');
 const isBusy = ref(false);
-/** Typed text that was replaced before it was stored, or ''. */
-const draft = ref('');
+/** Typed text that was replaced before it was stored, with the key that it was meant for. */
+const draft = ref<{ readonly key: string; readonly text: string }>();
 /** The text that the form has last read or written. Any other was typed. */
 let untypedText = value.value;
 let requestCount = 0;
 
 function showValue(text: string): void {
-  if (![untypedText, text, ''].includes(value.value)) draft.value = value.value;
+  if (![untypedText, text, ''].includes(value.value)) draft.value = { key: key.value, text: value.value };
   value.value = untypedText = text;
 }
 
 function restoreDraft(): void {
-  [value.value, draft.value] = [draft.value, value.value === untypedText ? '' : value.value];
+  const restored = draft.value;
+  if (restored === undefined) return;
+  draft.value = value.value === untypedText ? undefined : { key: key.value, text: value.value };
+  [key.value, value.value] = [restored.key, restored.text];
+  emit('select', restored.key);
 }
 
 /** Shows a key that was chosen elsewhere on the page, with its own value. */
 function choose(chosenKey: string): void {
-  [key.value, lastShown.value] = [chosenKey, undefined];
   showValue('');
+  [key.value, lastShown.value] = [chosenKey, undefined];
   void getKey();
 }
 defineExpose({ choose });
@@ -114,7 +118,9 @@ async function requestKey(
     if (response.status !== 404)
       return describeKeyFailure(response, props.selectedKey === keyName ? props.replicas : [], props.cards);
     if (lastShown.value?.key === keyName) lastShown.value = undefined;
-    return 'there is no such key';
+    return method === 'PUT'
+      ? 'nothing was stored, since the key is gone: press Put again to create it'
+      : 'there is no such key';
   });
 }
 
@@ -221,7 +227,7 @@ function putRandomKeys(): void {
         @click="confirmDelete"
       >Delete</SteadyButton>
       <SteadyButton :disabled="isBusy" data-action="random" @click="confirmRandomKeys">Random data</SteadyButton>
-      <button v-if="draft !== ''" type="button" data-action="restore" @click="restoreDraft">Restore typed value</button>
+      <button v-if="draft" type="button" data-action="restore" @click="restoreDraft">Restore typed value</button>
     </span>
     <p v-if="shown?.expires !== undefined" class="small expiry" data-expiry>
       Expires at {{ new Date(shown.expires).toLocaleString() }}. Put keeps that time.
