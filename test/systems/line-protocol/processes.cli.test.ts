@@ -42,7 +42,7 @@ test('each boot has a process, which ends with its children when the run or a qu
   const session = new Session();
   const { run } = session.open(
     { file, text: SMALL_SCENARIO, protocol: protocol?.file, seed: 1, changes: [] },
-    protocol,
+    { protocol },
   );
   t.is(new Set(readPids(folder)).size, 6);
   t.is(session.getCopySamples(run).length, 50);
