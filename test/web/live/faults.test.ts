@@ -1,7 +1,7 @@
 import test from 'ava';
 import { chooseScale, listIntervals } from '../../../src/web/live/fault-timeline.ts';
-import { type ClusterState, type Fault, trackFaults } from '../../../src/web/live/faults.ts';
-import type { ClusterUpdate, NodeFault } from '../../../src/web/live/updates.ts';
+import { type Fault, trackFaults } from '../../../src/web/live/faults.ts';
+import type { ClusterState, ClusterUpdate, NodeFault } from '../../../src/web/live/updates.ts';
 import { processes, self } from './cluster-state.ts';
 
 const ALL = [1, 2, 3];
