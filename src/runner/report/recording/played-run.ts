@@ -192,6 +192,10 @@ function isRare(event: TraceEvent): event is RareEvent {
   return !(FREQUENT_EVENTS as readonly string[]).includes(event.kind);
 }
 
+export function findOperationTimeout(scenario: Scenario): number {
+  return resolveSettings(scenario).operationTimeoutTicks;
+}
+
 function createRingPlan(scenario: Scenario): RingPlan {
   const { replicas, quorum, tokensPerNode, agreedRing } = resolveSettings(scenario);
   const seats = assignSeats(scenario.hosts);
