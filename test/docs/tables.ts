@@ -1,6 +1,6 @@
 import { checkerTable, partitionTable, profileTable } from './tables/checkers.ts';
 import { commandTable, flagTables } from './tables/commands.ts';
-import { simulatorLimits, storeLimits } from './tables/limits.ts';
+import { storeLimits } from './tables/limits.ts';
 import { memberTable } from './tables/members.ts';
 import { raceRuleTable } from './tables/race-rules.ts';
 import { controllerTable, parameterTable, routeTable } from './tables/routes.ts';
@@ -22,7 +22,6 @@ const TABLES: Readonly<Record<string, () => string>> = {
   checkers: checkerTable,
   'race-rules': raceRuleTable,
   'store-limits': storeLimits,
-  'simulator-limits': simulatorLimits,
   'node-routes': routeTable,
   'node-parameters': parameterTable,
   'controller-routes': controllerTable,

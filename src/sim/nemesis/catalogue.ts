@@ -1,4 +1,4 @@
-/** All generators, from mild to severe. docs/internals/faults.md has the recipe for another one. */
+/** All generators, from mild to severe. README.md has the recipe for another one. */
 
 import { rotate } from '../../base/lib/order.ts';
 import type { Step } from '../scenario/rounds/scripts.ts';

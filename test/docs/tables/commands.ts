@@ -7,8 +7,6 @@ import { code, plain, table } from './table.ts';
 /** How the pages call the program; `$0` and `./Application` in its own texts. */
 const PROGRAM = 'npx orrery';
 const EXAMPLES = 'Examples:';
-/** An example without JSON, an address, a setting or `--` only retells the table of flags. */
-const SHOWS_SYNTAX = /[':=]| -- /;
 
 interface Flag {
   readonly name: string;
@@ -71,9 +69,7 @@ function sectionOf({ name, flags, examples, epilogue }: Command): string {
     return names.length === 0 ? [] : [[names.join(', '), `see [${home}](${anchorOf(home)})`, '']];
   });
   const rows = [...listFlagsAt(name).map(rowOf), ...sharedRows];
-  const shown = examples
-    .filter(([line]) => flags.length === 0 || SHOWS_SYNTAX.test(line))
-    .map(([line, says]) => [code(line), plain(says)]);
+  const shown = flags.length === 0 ? examples.map(([line, says]) => [code(line), plain(says)]) : [];
   return [
     `### ${name}\n`,
     ...(rows.length === 0 ? [] : [table(['operand or flag', 'meaning', 'default'], rows)]),

@@ -1,6 +1,4 @@
-import { MAX_CHARACTERS } from '../../../src/base/os/read-text.ts';
 import { MAX_NODES } from '../../../src/cli/live/configure.ts';
-import { MAX_HOST_COUNT } from '../../../src/sim/scenario/file/cluster-fields.ts';
 import { toKebabCase } from '../../../src/store/server/configuration.ts';
 import { LIMITS } from '../../../src/store/server/limits.ts';
 import { NODE_SETTINGS, type NodeSetting } from '../../../src/store/server/node-settings.ts';
@@ -44,14 +42,4 @@ function flag(name: keyof typeof NODE_SETTINGS, unit = ''): readonly [limit: str
   const { type, defaultValue, defaultText }: NodeSetting = NODE_SETTINGS[name];
   const usual = typeof defaultValue === 'number' ? `${number(defaultValue)} ${unit}` : (defaultText ?? '3');
   return [plain(usual), `${code(`--${toKebabCase(name)}`)}: ${plain(type.allowed)}`];
-}
-
-export function simulatorLimits(): string {
-  return table(
-    ['what', 'at most'],
-    [
-      ['a testcase', `${number(MAX_CHARACTERS)} characters`],
-      ['hosts of a testcase', number(MAX_HOST_COUNT)],
-    ],
-  );
 }

@@ -13,7 +13,7 @@ export function routeTable(): string {
   }));
   const allTexts = routes.flatMap(({ texts }) => texts);
   const count = (text: string): number => allTexts.filter((other) => other === text).length;
-  const usual = ['400', '413', '501', '503'].flatMap((status) =>
+  const usual = ['400', '413', '422', '501', '503', '507'].flatMap((status) =>
     allTexts
       .filter((text) => text.startsWith(status))
       .sort((a, b) => count(b) - count(a))
