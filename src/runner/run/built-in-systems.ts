@@ -33,9 +33,8 @@ function isSystem(code: LoadedCode | undefined): code is LoadedCode & System {
   return code !== undefined && 'createHosting' in code;
 }
 
-/** Loaded code that is no system of its own has handlers. */
 function isProtocol(code: LoadedCode | undefined): code is ProtocolProgram {
-  return code !== undefined;
+  return code !== undefined && 'start' in code;
 }
 
 const STORE: System<StoreNode> = {
