@@ -32,9 +32,6 @@ export function createCards({ update: { nodes, ring }, statuses }: ClusterState)
   const upStatuses = nodes.flatMap((info) => (getState(info) === 'up' && statuses.get(info.address)) || []);
   // The ring is fetched after the statuses, so its epoch may be newer although no node was behind.
   const newestEpoch = Math.max(...upStatuses.map(({ epoch }) => epoch?.number ?? 0));
-  const paused = nodes.flatMap(({ node_id: id, status }) => (status === 'paused' ? (id ?? []) : []));
-  // A node cannot tell a paused owner from a lost one, and would advise removing it.
-  const advice = paused.length === 0 ? undefined : `first press Continue on ${formatNodeList(paused)}`;
   return nodes.map((processInfo) => {
     const { node_id: id, address, starts: startCount, pid, leaving } = processInfo;
     const nodeState = getState(processInfo);
@@ -54,11 +51,20 @@ export function createCards({ update: { nodes, ring }, statuses }: ClusterState)
       pid: pid ?? undefined,
       waitsFor: ringRole === 'joining' || ringRole === 'leaving' ? awaited : [],
       share: member?.share,
-      unreadyReason: reportedStatus?.detail && (advice ?? reportedStatus.detail),
+      unreadyReason: reportedStatus && explainUnready(reportedStatus, nodes),
       suspectedBy: suspecting.map(({ node_id }) => node_id),
       isBehind: reportedStatus?.epoch != null && reportedStatus.epoch.number < newestEpoch,
     };
   });
+}
+
+/** A node cannot tell a frozen or restarting owner from a lost one, and its own reason would advise removing it. */
+function explainUnready(status: NodeStatus, processes: readonly ProcessInfo[]): string | undefined {
+  const unreached = processes.flatMap(({ node_id: id, pid }) =>
+    id === null || id === status.node_id || pid === null || seesAlive(status, id) ? [] : id,
+  );
+  if (status.detail === undefined || unreached.length === 0) return status.detail;
+  return `it has no contact with ${formatNodeList(unreached)}`;
 }
 
 /** Whether the nodes evict keys when they are full. */
@@ -66,7 +72,7 @@ export function hasCapacity(cards: readonly NodeCard[]): boolean {
   return cards.some(({ reportedStatus }) => reportedStatus?.capacity !== undefined);
 }
 
-function seesAlive({ members }: NodeStatus, node: number | null): boolean {
+export function seesAlive({ members }: NodeStatus, node: number | null): boolean {
   return members.some(({ node_id: id, status }) => id === node && status === 'alive');
 }
 

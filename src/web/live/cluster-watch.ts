@@ -79,12 +79,12 @@ export class ClusterWatch {
       if (status === 401) return this.#controller.token === '' ? 'no-token' : 'wrong-token';
       if (!ok || body === null) return 'unreachable';
       this.connectionProblem.value = undefined;
+      const connectedAt = Date.now() / 1_000;
       const latest = new Map<string, unknown>();
       for await (const events of readEvents(body)) {
         restartTimer();
         for (const { event, data } of events) latest.set(event, data);
-        if (events.length > 0 && latest.has('node_update'))
-          this.#apply(latest.get('cluster_update') as ClusterUpdate, latest.get('node_update') as NodeUpdate);
+        if (events.length > 0 && latest.has('node_update')) this.#apply(latest, connectedAt);
       }
     } catch {
       // The controller is down or closed the connection. The caller retries.
@@ -92,11 +92,12 @@ export class ClusterWatch {
     return 'unreachable';
   }
 
-  #apply(update: ClusterUpdate, { nodes }: NodeUpdate): void {
+  #apply(events: ReadonlyMap<string, unknown>, connectedAt: number): void {
+    const { nodes } = events.get('node_update') as NodeUpdate;
     const statuses = new Map(
       nodes.flatMap(({ address, status }) => (status === null ? [] : [[address, status] as const])),
     );
-    this.state.value = { update, statuses };
-    this.faults.value = trackFaults(this.faults.value, Date.now() / 1_000, this.state.value);
+    this.state.value = { update: events.get('cluster_update') as ClusterUpdate, statuses };
+    this.faults.value = trackFaults(this.faults.value, Date.now() / 1_000, this.state.value, connectedAt);
   }
 }

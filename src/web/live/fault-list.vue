@@ -3,7 +3,7 @@
 // and to recover from it.
 
 import { computed } from 'vue';
-import type { Fault } from './faults.ts';
+import { FAULT_LABELS, type Fault } from './faults.ts';
 
 const props = defineProps<{
   faults: readonly Fault[];
@@ -62,7 +62,7 @@ const rows = computed(() => {
       <thead><tr><th>fault</th><th>detected after</th><th>recovered after</th></tr></thead>
       <tbody>
         <tr v-for="row in rows" :key="`${row.node} ${row.beganAt}`" :data-fault="row.node">
-          <td>n{{ row.node }} {{ row.kind }}
+          <td>n{{ row.node }} {{ FAULT_LABELS[row.kind] }}
             <span class="muted">{{ row.timeOfDay }}</span>
             <button
               v-if="isRecorded"

@@ -1,7 +1,5 @@
 import type { FaultInterval } from '../world/fault-intervals.ts';
-import type { Fault } from './faults.ts';
-
-const FAULT_LABELS = { paused: 'paused', ended: 'down' } as const;
+import { FAULT_LABELS, type Fault } from './faults.ts';
 
 /** Zoom levels of the fault timeline: its length and the interval between axis labels, in seconds. */
 const HOUR_SCALE = { span: 3_600, labelInterval: 600 };

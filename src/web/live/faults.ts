@@ -1,43 +1,44 @@
-import type { ClusterState, ClusterUpdate } from './updates.ts';
+import { seesAlive } from './card.ts';
+import type { ClusterState, ClusterUpdate, NodeFault } from './updates.ts';
 
 /**
- * A pause or exit of a node's process in a live cluster, with the times at which the cluster detected it and
+ * A fault of a node in a live cluster, with the times at which the cluster detected it and
  * recovered. All times are Unix time in seconds.
  */
 export interface Fault {
   readonly node: number;
-  /** `ended` means that the process exited. */
-  readonly kind: 'paused' | 'ended';
+  readonly kind: NodeFault['kind'];
   readonly beganAt: number;
   /** Whether the page has been connected since the fault began. If not, missing times stay unknown. */
   readonly isObserved: boolean;
   /** When all other nodes had suspected or removed the node; undefined if that has not happened. */
   readonly detectedAt: number | undefined;
-  /** When the process was running again. */
+  /** When the node was back. */
   readonly resumedAt: number | undefined;
   /** When all nodes were up again and on the same ring, with no suspicions or pending hints. */
   readonly recoveredAt: number | undefined;
 }
 
-/** A fault counts as observed if the page learned of it within this time. */
-const MAX_OBSERVATION_DELAY_SECONDS = 3;
+export const FAULT_LABELS = { paused: 'paused', silent: 'not replying', ended: 'down' } as const;
 
 /**
  * Returns the faults of the last hour, newest first. The controller reports only when a fault began and
  * ended, so detection and recovery times are recorded here, the first time `state` shows them.
  * @param previousFaults the result of the previous call
+ * @param connectedAt since when the page has been connected
  */
 export function trackFaults(
   previousFaults: readonly Fault[],
   now: number,
   state: ClusterState,
+  connectedAt: number,
 ): readonly Fault[] {
   const { update, statuses } = state;
   const isClusterRecovered = isRecovered(update, statuses);
   return update.faults.map(({ node_id: node, kind, since: beganAtMs, until: resumedAtMs }): Fault => {
     const beganAt = beganAtMs / 1_000;
     const previous = previousFaults.find((fault) => fault.node === node && fault.beganAt === beganAt);
-    const isObserved = previous?.isObserved ?? now - beganAt < MAX_OBSERVATION_DELAY_SECONDS;
+    const isObserved = previous?.isObserved ?? beganAt >= connectedAt;
     const resumedAt = resumedAtMs === null ? undefined : resumedAtMs / 1_000;
     const isDetectedNow = isObserved && resumedAt === undefined && isDetected(node, state);
     const isRecoveredNow = isObserved && resumedAt !== undefined && isClusterRecovered;
@@ -53,15 +54,10 @@ export function trackFaults(
   });
 }
 
-/** Returns whether every other online node has stopped considering `node` alive. */
-function isDetected(node: number, { update, statuses }: ClusterState): boolean {
-  const otherNodes = update.nodes.filter(({ node_id: id, status }) => id !== node && status === 'online');
-  return (
-    otherNodes.length > 0 &&
-    otherNodes.every(({ address }) =>
-      statuses.get(address)?.members.every((member) => member.node_id !== node || member.status !== 'alive'),
-    )
-  );
+/** Returns whether every other node that answers has stopped considering `node` alive. */
+function isDetected(node: number, { statuses }: ClusterState): boolean {
+  const others = [...statuses.values()].filter(({ node_id: id }) => id !== node);
+  return others.length > 0 && !others.some((status) => seesAlive(status, node));
 }
 
 /** Returns whether all nodes are online in the same epoch, consider each other alive, and hold no hints. */

@@ -22,7 +22,7 @@ const intervals = computed(() => listIntervals(props.faults, props.now, scale.va
 /** The text alternative for screen readers. */
 const summary = computed(() =>
   props.faults.length === 0
-    ? 'No fault in the last hour'
+    ? 'The controller has seen no fault in the last hour'
     : `Faults of the last hour: ${listIntervals(props.faults, props.now)
         .map(({ text }) => text)
         .join(', ')}`,

@@ -19,11 +19,11 @@ export interface ClusterUpdate {
   readonly replays_faults: boolean;
 }
 
-/** A pause or exit of a node's process. Times are Unix time in milliseconds. */
+/** A pause, silence or exit of a node's process. Times are Unix time in milliseconds. */
 export interface NodeFault {
   readonly node_id: number;
-  /** `ended` means that the process exited. */
-  readonly kind: 'paused' | 'ended';
+  /** A `silent` process runs but does not reply. `ended` means that it exited. */
+  readonly kind: 'paused' | 'silent' | 'ended';
   readonly since: number;
   /** null while the fault is ongoing. */
   readonly until: number | null;

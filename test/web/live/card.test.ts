@@ -48,13 +48,17 @@ test('nodes that agree are not behind a ring that was fetched later', (t) => {
   ]);
 });
 
-test('a node that is not ready advises to continue paused nodes, not to remove them', (t) => {
-  const [address, status] = self(1, [1]);
+test('the advice to remove a node is not shown while its process runs', (t) => {
+  const [address, status] = self(1, [1], { suspected: [2] });
   const statuses = new Map([[address, { ...status, detail: 'remove-node' }]]);
-  const getReason = (other: ProcessInfo['status']) =>
-    createCards({ update: processes(['online'], [other], [other]), statuses })[0]?.unreadyReason;
-  t.is(getReason('paused'), 'first press Continue on n2 and n3');
-  t.is(getReason('offline'), 'remove-node');
+  const getReason = (other: ProcessInfo['status'], pid: number | null) => {
+    const update = processes(['online'], [other], [other]);
+    const nodes = update.nodes.map((node) => ({ ...node, pid }));
+    return createCards({ update: { ...update, nodes }, statuses })[0]?.unreadyReason;
+  };
+  for (const other of ['online', 'paused', 'offline'] as const)
+    t.is(getReason(other, 7), 'it has no contact with n2 and n3');
+  t.is(getReason('offline', null), 'remove-node');
 });
 
 test('an owner without a process is lost, unless it runs elsewhere, or a starting process may be that owner', (t) => {

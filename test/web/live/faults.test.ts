@@ -10,7 +10,10 @@ const up = processes(['online'], ['online'], ['online']);
 
 /** Follows a cluster from sight to sight, a second apart. */
 function follow(sights: readonly ClusterState[], begin = 0): readonly Fault[] {
-  return sights.reduce<readonly Fault[]>((faults, seen, nth) => trackFaults(faults, begin + nth, seen), []);
+  return sights.reduce<readonly Fault[]>(
+    (faults, seen, nth) => trackFaults(faults, begin + nth, seen, begin),
+    [],
+  );
 }
 
 /** A pause of n3 from second 1 on. */
@@ -45,6 +48,10 @@ test('a pause is noticed when all others suspect or have removed the node, and s
   t.deepEqual(found, [
     { node: 3, kind: 'paused', beganAt: 1, isObserved: true, detectedAt: 3, resumedAt: 4, recoveredAt: 7 },
   ]);
+});
+
+test('a fault is detected by the nodes that answer, although another one is frozen', (t) => {
+  t.like(follow([{ update: hurt(up, null), statuses: new Map([self(1, [1])]) }], 1), [{ detectedAt: 1 }]);
 });
 
 test('a fault that began before the page was opened has its start time, but no time of notice', (t) => {

@@ -47,7 +47,6 @@ export async function* readClusterEvents(
   options: Pick<ControllerOptions, 'replayIncident'>,
 ): AsyncGenerator<readonly [event: string, value: unknown]> {
   const workers = describeWorkers(pool);
-  const faults = pool.faults.recentFaults(Date.now());
   const nodes = await fetchStatuses(pool, '?ranges=true');
   // The ring comes from a node that has just answered, and that knows the newest one.
   const [guide] = nodes
@@ -58,7 +57,7 @@ export async function* readClusterEvents(
   const clusterUpdate = {
     ...workers,
     ring: ring?.status === 200 ? JSON.parse(ring.body) : null,
-    faults,
+    faults: pool.faults.recentFaults(Date.now()),
     replays_faults: options.replayIncident !== undefined,
   };
   yield ['cluster_update', clusterUpdate];

@@ -1,9 +1,9 @@
 import type { WorkerState } from './worker.ts';
 
-/** A period during which a node's process was paused or not running. Times are Unix milliseconds. */
+/** A period during which a node's process was paused, did not reply, or was not running. Times are Unix milliseconds. */
 export interface NodeFault {
   readonly node_id: number;
-  readonly kind: 'paused' | 'ended';
+  readonly kind: 'paused' | 'silent' | 'ended';
   readonly since: number;
   /** Null while the fault is ongoing. */
   readonly until: number | null;
@@ -13,9 +13,10 @@ const RETENTION_MS = 3_600_000;
 const MAX_FAULTS = 100;
 
 /** The fault that each worker state represents. */
-const FAULT_KINDS: Readonly<Record<WorkerState, NodeFault['kind'] | undefined>> = {
+const FAULT_KINDS: Readonly<Record<WorkerState | 'silent', NodeFault['kind'] | undefined>> = {
   up: undefined,
   paused: 'paused',
+  silent: 'silent',
   starting: 'ended',
   down: 'ended',
 };
@@ -30,7 +31,7 @@ export class FaultLog {
   }
 
   /** Records a new state of a node's process. Ends its ongoing fault, and starts one unless it is up. */
-  record(node: number, state: WorkerState, now: number): void {
+  record(node: number, state: WorkerState | 'silent', now: number): void {
     const ongoingFault = this.#faults.find((fault) => fault.node_id === node && fault.until === null);
     const kind = FAULT_KINDS[state];
     if (ongoingFault?.kind === kind) return;

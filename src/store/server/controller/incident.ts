@@ -7,7 +7,7 @@ export interface Incident {
   readonly node: number;
   readonly from: number;
   readonly until: number;
-  /** The faults of all nodes that overlap the window. */
+  /** The faults of all nodes that overlap the window. A silent node is replayed as paused. */
   readonly faults: readonly NodeFault[];
 }
 
@@ -35,6 +35,8 @@ export function findIncident(faults: readonly NodeFault[], query: string, now: n
     node,
     from,
     until,
-    faults: faults.filter((other) => other.since <= until && (other.until ?? now) >= from),
+    faults: faults
+      .filter((other) => other.since <= until && (other.until ?? now) >= from)
+      .map((other) => (other.kind === 'silent' ? { ...other, kind: 'paused' } : other)),
   };
 }

@@ -14,10 +14,10 @@ const HEDGE_DELAY_MS = 500;
 /** Sends a GET to one worker's node. Resolves with undefined if it is not up or does not respond. */
 export async function getFromNode(
   { httpClient }: WorkerPool,
-  { state, address }: Worker,
+  { state, silentSince, address }: Worker,
   path: string,
 ): Promise<HttpResponse | undefined> {
-  return state === 'up' ? httpClient.request('GET', address, path) : undefined;
+  return state === 'up' && silentSince === undefined ? httpClient.request('GET', address, path) : undefined;
 }
 
 /** Sends a hedged GET to the nodes that are up. Resolves with undefined if none responds. */

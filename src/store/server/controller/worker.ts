@@ -1,4 +1,5 @@
 import type { ChildProcess } from 'node:child_process';
+import { setTimeout as sleep } from 'node:timers/promises';
 
 const MIN_RESTART_DELAY_MS = 100;
 const MAX_RESTART_DELAY_MS = 5_000;
@@ -8,6 +9,9 @@ const STABLE_AFTER_MS = 10_000;
 const MAX_FAILURES = 6;
 /** How long `stop` waits after SIGTERM before it sends SIGKILL. */
 const STOP_TIMEOUT_MS = 8_000;
+const PING_INTERVAL_MS = 1_000;
+/** A node is silent once a ping has been unanswered for this long. */
+const MAX_PING_MS = 2_000;
 
 export type WorkerState = 'starting' | 'up' | 'paused' | 'down';
 
@@ -23,6 +27,8 @@ export interface WorkerOptions {
   readonly address: string;
   /** Spawns the node process with an IPC channel, on which it sends a `ChildMessage`. */
   readonly launch: (worker: Worker) => ChildProcess;
+  /** Sends the node a request without a timeout, and resolves with its response, or undefined if it fails. */
+  readonly ping: () => Promise<unknown>;
   /** Called on each state change, with a human-readable description such as `is up`. */
   readonly onChange: (worker: Worker, event: string) => void;
 }
@@ -35,6 +41,8 @@ export class Worker {
   #child: ChildProcess | undefined;
   /** When the node came up, as `performance.now()`; undefined while it is starting. */
   #upSince: number | undefined;
+  /** When the process was last paused or resumed, in Unix milliseconds. */
+  #signaledAt = 0;
   #failureCount = 0;
   #restartTimer: NodeJS.Timeout | undefined;
   #isStopping = false;
@@ -43,6 +51,8 @@ export class Worker {
   #isStartErrorTemporary = true;
   #onLeft: (() => void) | undefined;
   state: WorkerState = 'down';
+  /** Since when the process is up but does not reply, in Unix milliseconds. It may be frozen, or only busy. */
+  silentSince: number | undefined;
   /** The node's ID; undefined until the process first reports it. */
   nodeId: number | undefined;
   /** How many times the process has been launched. */
@@ -71,7 +81,7 @@ export class Worker {
     this.state = 'starting';
     const child = this.#options.launch(this);
     this.#child = child;
-    child.on('message', (message: ChildMessage) => this.#handleMessage(message));
+    child.on('message', (message: ChildMessage) => this.#handleMessage(child, message));
     child.once('error', (error) => this.#handleExit(child, error.message));
     child.once('exit', (code, signal) => {
       const hasLeft = code === 0 && !this.#isStopping && this.isLeaving;
@@ -114,17 +124,20 @@ export class Worker {
   /** Freezes the process with SIGSTOP. */
   pause(): void {
     this.#child?.kill('SIGSTOP');
+    this.#signaledAt = Date.now();
     this.state = 'paused';
+    this.silentSince = undefined;
     this.#options.onChange(this, 'is paused');
   }
 
   resume(): void {
     this.#child?.kill('SIGCONT');
+    this.#signaledAt = Date.now();
     this.state = 'up';
     this.#options.onChange(this, 'continues');
   }
 
-  #handleMessage(message: ChildMessage): void {
+  #handleMessage(child: ChildProcess, message: ChildMessage): void {
     // Code that was preloaded into the process may send other messages.
     if (typeof message !== 'object' || message === null) return;
     if ('why' in message) {
@@ -139,12 +152,39 @@ export class Worker {
     this.state = 'up';
     this.#upSince = performance.now();
     this.#options.onChange(this, 'is up');
+    void this.#watchReplies(child);
+  }
+
+  /** Signals from outside freeze and continue a process without any event here, so only a ping shows them. */
+  async #watchReplies(child: ChildProcess): Promise<void> {
+    const isRunning = () => this.#child === child && !this.#isStopping;
+    while (isRunning()) {
+      const sentAt = Date.now();
+      // A ping says nothing about the time after a later pause or resume.
+      const isCurrent = () => isRunning() && sentAt > this.#signaledAt;
+      const timer = setTimeout(() => {
+        if (isCurrent() && this.state === 'up') this.#setSilence(sentAt);
+      }, MAX_PING_MS);
+      const isAnswered = (await this.#options.ping()) !== undefined;
+      clearTimeout(timer);
+      if (isAnswered && isCurrent()) {
+        if (this.state === 'paused') this.resume();
+        else if (this.silentSince !== undefined) this.#setSilence(undefined);
+      }
+      await sleep(PING_INTERVAL_MS, undefined, { ref: false });
+    }
+  }
+
+  #setSilence(since: number | undefined): void {
+    this.silentSince = since;
+    this.#options.onChange(this, since === undefined ? 'replies again' : 'does not reply');
   }
 
   #handleExit(child: ChildProcess, cause: string): void {
     // A child can emit both `error` and `exit`; only the first counts.
     if (this.#child !== child) return;
     this.#child = undefined;
+    this.silentSince = undefined;
     if (this.state === 'starting') this.#lastStartError ??= `its process exited with ${cause}`;
     this.state = 'down';
     if (this.#isStopping) return;

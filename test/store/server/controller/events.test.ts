@@ -68,3 +68,10 @@ test.serial('a paused node continues in the same process, and subscribers are no
   );
   listening.destroy();
 });
+
+test.serial('a paused node that is continued from outside is online again', async (t) => {
+  await send('POST', `${cluster.controller}/cluster/nodes/3/pause`);
+  t.is((await cluster.report())[2]?.status, 'paused');
+  await cluster.kill([3], 'SIGCONT');
+  await cluster.waitUntilHealthy([]);
+});

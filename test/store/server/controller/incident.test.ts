@@ -15,6 +15,11 @@ test('an incident has the faults of its time, and of a long fault the beginning'
   });
 });
 
+test('a silent node is replayed as paused', (t) => {
+  const silence = { ...fault(1, 100, 200), kind: 'silent' } as const;
+  t.like(findIncident([silence], 'node=1&since=100', 300).faults, [{ kind: 'paused' }]);
+});
+
 test('a fault that the controller does not know is refused', (t) => {
   for (const query of ['', 'node=2&since=1', 'node=x&since=100000'])
     t.throws(() => findIncident([fault(1, 100_000, null)], query, 600_000), { instanceOf: Problem });

@@ -21,7 +21,7 @@ test.serial('a node whose slow starts all fail is given up with the reason', asy
     const onChange = (one: Worker): void => {
       if (one.fatalStartError !== undefined || one.startCount > 6) resolve(one);
     };
-    new Worker({ number: 1, address: '127.0.0.1:1', launch, onChange }).start();
+    new Worker({ number: 1, address: '127.0.0.1:1', launch, ping: async () => ({}), onChange }).start();
   });
   t.deepEqual([worker.fatalStartError, worker.startCount], ['port 1 is in use', 6]);
   await worker.stop();
