@@ -99,9 +99,10 @@ inBrowser(
 );
 
 inBrowser(
-  'at 320 px a value has the width of its table, and each button is large enough for a finger',
+  'at 320 px the form is in view, a value has the width of its table, and each button fits a finger',
   async (t) => {
     const page = await openSafe({ width: 320, height: 700 });
+    t.true(((await page.locator('[data-action="put"]').boundingBox())?.y ?? 700) < 650);
     await listed(page).first().click();
     const cell = page.locator('[data-record] .value').first();
     t.true(((await cell.boundingBox())?.width ?? 0) > 240);
@@ -123,14 +124,16 @@ inBrowser('a key that is too long gets only the refusal', async (t) => {
   await page.close();
 });
 
-inBrowser('a write avoids a frozen node', async (t) => {
-  const page = await openSafe();
+inBrowser('a write avoids a frozen node, and a page that is opened later shows the fault', async (t) => {
   const url = `${cluster.controller}/kv/written-while-frozen`;
   await cluster.kill([1], 'SIGSTOP');
   const statuses = [(await send('PUT', url, '{"value":1}')).status, (await send('DELETE', url)).status];
+  await until('the silence', async () => cluster.output.includes('n1 does not reply') || undefined);
   await cluster.kill([1], 'SIGCONT');
   t.deepEqual(statuses, [200, 200]);
-  await headline(page, SAFE);
+  const page = await openSafe();
+  await page.locator('[data-hour][aria-label*="not replying"]').waitFor();
+  t.regex(await page.locator('[data-fault="1"]').first().innerText(), /^n1 not replying.*not known$/s);
   await page.close();
 });
 
@@ -142,6 +145,7 @@ inBrowser(
     await cluster.kill([2, 3], 'SIGSTOP');
     await headline(page, warning);
     t.regex(await page.locator('[data-cluster]').innerText(), /2 of 4 nodes up/);
+    await page.locator('[data-fault="2"]', { hasText: /^n2 not replying [\d:]+\s*\d+–$/ }).waitFor();
     await cluster.kill([2, 3], 'SIGCONT');
     await page.locator('[data-prefix]').fill('k1');
     await page.getByRole('button', { name: 'Next' }).click();
@@ -211,6 +215,8 @@ inBrowser('a paused node that is removed shows what it waits for', async (t) => 
   await card(page, 4, 'leaving, waits for n4');
   await page.getByRole('button', { name: 'Continue n4' }).click();
   await green(page, 3);
+  // Its pause has ended.
+  t.not(await page.locator('[data-fault="4"]').first().locator('td').last().innerText(), '–');
   await page.close();
 });
 

@@ -168,7 +168,7 @@ inBrowser('a restored value goes to the key for which it was typed', async (t) =
   await page.close();
 });
 
-inBrowser('a slow response undoes neither a later request nor typing', async (t) => {
+inBrowser('a slow response is reported, and undoes neither a later request nor typing', async (t) => {
   const { page } = await openAt(`${cluster.controller}/`);
   const url = `http://${cluster.node(1)}/kv/slow`;
   const [key, value] = [page.locator('[data-key]'), page.locator('[data-value]')];
@@ -193,9 +193,26 @@ inBrowser('a slow response undoes neither a later request nor typing', async (t)
     await key.press('Enter');
     await told('get slow: "old"');
   });
+  await told('replicas have it');
   await value.press('Enter');
   await told('not as shown here');
   t.is(JSON.parse((await send('GET', url)).body).value, 'typed');
+  await page.close();
+});
+
+inBrowser('an expiry is announced only until the value has expired or is replaced', async (t) => {
+  const { page } = await openAt(`${cluster.controller}/`);
+  const url = `http://${cluster.node(1)}/kv/mortal`;
+  const expiry = page.locator('[data-expiry]');
+  await send('PUT', `${url}?ttl_ms=600000`, '{"value":1}');
+  await page.locator('[data-key]').fill('mortal');
+  await page.locator('[data-action="get"]').click();
+  await expiry.getByText('Expires at').waitFor();
+  await send('PUT', url, '{"value":2}');
+  await expiry.waitFor({ state: 'detached' });
+  await send('PUT', `${url}?ttl_ms=2500`, '{"value":3}');
+  await page.locator('[data-action="get"]').click();
+  t.regex(await expiry.getByText('expired').innerText(), /^The value that was read expired at/);
   await page.close();
 });
 

@@ -2,7 +2,7 @@
 // A form to put, get and delete keys in the live cluster. It changes a key only if that is still as the form has shown
 // it. It emits `requestDone` after each request, so that the page can refresh the key's records.
 
-import { computed, ref } from 'vue';
+import { computed, reactive, ref } from 'vue';
 import { stringifyDeep } from '../../base/lib/json.ts';
 import { formatTypedValue } from '../../base/lib/typed-value.ts';
 import { formatCount } from '../../base/lib/words.ts';
@@ -15,12 +15,17 @@ import { hasCapacity, type NodeCard } from './card.ts';
 import type { ControllerClient, ControllerResponse } from './controller-client.ts';
 import { describeKeyFailure, encodeKey, formatValueBody, isAddressable } from './controller-client.ts';
 import { formatKeyName } from './key-name.ts';
+import { compareVersions } from './known-records.ts';
 
 const props = defineProps<{
   controller: ControllerClient;
   selectedKey: string;
   /** The replicas of the selected key. */
   replicas: readonly number[];
+  /** The newest version of the selected key that a node has reported. */
+  newestVersion: string | undefined;
+  /** The current Unix time. */
+  nowMs: number;
   cards: readonly NodeCard[];
   confirmDialog: InstanceType<typeof ConfirmDialog> | undefined;
 }>();
@@ -30,8 +35,17 @@ const emit = defineEmits<{ select: [key: string]; requestDone: [] }>();
 interface ShownValue {
   readonly key: string;
   readonly etag: string;
+  readonly version: string;
   readonly expires: number | undefined;
 }
+
+interface StatusLine {
+  text: string;
+  /** The method of the request, until it has ended. */
+  pending: Method | undefined;
+}
+
+type Method = 'PUT' | 'GET' | 'DELETE';
 
 const MAX_SHOWN_LENGTH = 80;
 const MAX_VALUE_ROWS = 8;
@@ -45,13 +59,21 @@ const shown = computed(() => (lastShown.value?.key === key.value ? lastShown.val
 const valueRows = computed(() =>
   Math.min(MAX_VALUE_ROWS, Math.ceil(value.value.length / CHARACTERS_PER_ROW) || 1),
 );
-const message = ref('');
-const isBusy = ref(false);
+const expiry = computed(() => {
+  const { expires, version = '' } = shown.value ?? {};
+  if (expires === undefined) return '';
+  const time = new Date(expires).toLocaleString();
+  if (expires <= props.nowMs) return `The value that was read expired at ${time}.`;
+  const isReplaced = compareVersions(props.newestVersion ?? '', version) > 0;
+  return isReplaced ? '' : `Expires at ${time}. Put keeps that time.`;
+});
+/** The status of the latest request, after that of each write that was still pending when it began. */
+const statusLines = ref<StatusLine[]>([]);
+const isBusy = computed(() => statusLines.value.at(-1)?.pending !== undefined);
 /** Typed text that was replaced before it was stored, with the key that it was meant for. */
 const draft = ref<{ readonly key: string; readonly text: string }>();
 /** The text that the form has last read or written. Any other was typed. */
 let untypedText = value.value;
-let requestCount = 0;
 
 function showValue(text: string): void {
   if (![untypedText, text, ''].includes(value.value)) draft.value = { key: key.value, text: value.value };
@@ -75,69 +97,80 @@ function choose(chosenKey: string): void {
 defineExpose({ choose });
 
 const formatName = (keyName: string) => shorten(formatKeyName(keyName), MAX_SHOWN_LENGTH);
+const isSuccess = ({ status }: ControllerResponse) => status === 200 || status === 201;
 
-/** Awaits a request with the buttons disabled. Unless a later one has begun, calls `apply`, which returns the status line. */
-async function runWithStatus<T>(label: string, request: Promise<T>, apply: (result: T) => string) {
-  const requestNumber = ++requestCount;
-  isBusy.value = true;
-  message.value = `${label} …`;
+function addStatusLine(line: StatusLine): void {
+  const pendingWrites = statusLines.value.filter(({ pending }) => pending === 'PUT' || pending === 'DELETE');
+  statusLines.value = [...pendingWrites, line];
+}
+
+/** Awaits a request with the buttons disabled. `apply` returns its outcome, and changes the form only if `isLatest`. */
+async function runWithStatus<T>(
+  method: Method,
+  subject: string,
+  request: Promise<T>,
+  apply: (result: T, isLatest: boolean) => string,
+): Promise<void> {
+  const label = `${method.toLowerCase()} ${subject}`;
+  const line = reactive<StatusLine>({ text: `${label} …`, pending: method });
+  addStatusLine(line);
   const result = await request;
   emit('requestDone');
-  if (requestNumber !== requestCount) return;
-  message.value = `${label}: ${apply(result)}`;
-  isBusy.value = false;
+  line.text = `${label}: ${apply(result, line === statusLines.value.at(-1))}`;
+  line.pending = undefined;
 }
 
-function describeWrite(response: ControllerResponse, method: 'PUT' | 'DELETE'): string {
-  // The response has a `note` if some replicas have not acknowledged the write yet.
-  const { replicas: ackCount, note } = JSON.parse(response.text) as {
-    readonly replicas: number;
-    readonly note?: string;
-  };
-  const subject = formatCount(ackCount, 'replica has', 'replicas have');
-  return `${subject} ${method === 'PUT' ? 'it' : 'deleted it'}${note === undefined ? '' : ', the others will soon'}`;
-}
-
-/** Sends a request for the key in the form. `onSuccess` returns the status line. */
-async function requestKey(
-  method: 'PUT' | 'GET' | 'DELETE',
-  { query = '', body, headers }: { query?: string; body?: string; headers?: Record<string, string> },
-  onSuccess: (response: ControllerResponse, keyName: string) => string,
-): Promise<void> {
-  const keyName = key.value;
-  if (!isAddressable(keyName)) {
-    message.value = `a browser cannot use the key '${keyName}' in a URL; use the command line instead`;
-    return;
-  }
-  emit('select', keyName);
-  const request = props.controller.request(method, `/kv/${encodeKey(keyName)}${query}`, body, headers);
-  await runWithStatus(`${method.toLowerCase()} ${formatName(keyName)}`, request, (response) => {
-    if (response.status === 200 || response.status === 201) return onSuccess(response, keyName);
-    if (response.status === 412)
-      return 'nothing was changed, since the key is not as shown here: press Get first';
-    if (response.status !== 404)
-      return describeKeyFailure(response, props.selectedKey === keyName ? props.replicas : [], props.cards);
-    if (lastShown.value?.key === keyName) lastShown.value = undefined;
+function describeResponse(method: Method, keyName: string, response: ControllerResponse): string {
+  if (response.status === 412)
+    return 'nothing was changed, since the key is not as shown here: press Get first';
+  if (response.status === 404)
     return method === 'PUT'
       ? 'nothing was stored, since the key is gone: press Put again to create it'
       : 'there is no such key';
+  if (!isSuccess(response))
+    return describeKeyFailure(response, props.selectedKey === keyName ? props.replicas : [], props.cards);
+  // The response to a write has a `note` if some replicas have not acknowledged it yet.
+  const body = JSON.parse(response.text) as { value?: unknown; replicas: number; note?: string };
+  if (method === 'GET') {
+    const json = stringifyDeep(body.value);
+    return json.length > MAX_SHOWN_LENGTH
+      ? `${json.slice(0, MAX_SHOWN_LENGTH)} … (${json.length} characters)`
+      : json;
+  }
+  const subject = formatCount(body.replicas, 'replica has', 'replicas have');
+  return `${subject} ${method === 'PUT' ? 'it' : 'deleted it'}${body.note === undefined ? '' : ' so far'}`;
+}
+
+/** Sends a request for the key in the form. Calls `onSuccess` unless a later request has begun. */
+async function requestKey(
+  method: Method,
+  { query = '', body, headers }: { query?: string; body?: string; headers?: Record<string, string> },
+  onSuccess: (stored: ShownValue, text: string) => void,
+): Promise<void> {
+  const keyName = key.value;
+  if (!isAddressable(keyName)) {
+    const text = `a browser cannot use the key '${keyName}' in a URL; use the command line instead`;
+    return addStatusLine({ text, pending: undefined });
+  }
+  emit('select', keyName);
+  const request = props.controller.request(method, `/kv/${encodeKey(keyName)}${query}`, body, headers);
+  await runWithStatus(method, formatName(keyName), request, (response, isLatest) => {
+    const getHeader = (name: string) => response.headers?.get(name) ?? '';
+    const [etag, version] = [getHeader('etag'), getHeader('record-version')];
+    const expires = Number(getHeader('record-expires')) || undefined;
+    if (isLatest && isSuccess(response)) onSuccess({ key: keyName, etag, version, expires }, response.text);
+    if (isLatest && response.status === 404 && lastShown.value?.key === keyName) lastShown.value = undefined;
+    return describeResponse(method, keyName, response);
   });
 }
 
 function getKey(): Promise<void> {
   const textBefore = value.value;
   // At the default level, a node may answer from a stale cache.
-  return requestKey('GET', { query: '?level=linearizable' }, ({ text, headers }, keyName) => {
-    const { value: storedValue } = JSON.parse(text) as { readonly value: unknown };
-    const expires = Number(headers?.get('record-expires')) || undefined;
-    if (key.value === keyName && value.value === textBefore) {
-      showValue(formatTypedValue(storedValue));
-      lastShown.value = { key: keyName, etag: headers?.get('etag') ?? '', expires };
-    }
-    const json = stringifyDeep(storedValue);
-    return json.length > MAX_SHOWN_LENGTH
-      ? `${json.slice(0, MAX_SHOWN_LENGTH)} … (${json.length} characters)`
-      : json;
+  return requestKey('GET', { query: '?level=linearizable' }, (stored, text) => {
+    if (key.value !== stored.key || value.value !== textBefore) return;
+    showValue(formatTypedValue(JSON.parse(text).value));
+    lastShown.value = stored;
   });
 }
 
@@ -148,10 +181,9 @@ function putKey(): Promise<void> {
     etag === undefined
       ? { headers: { 'if-none-match': '*' } }
       : { query: '?keep_ttl=true', headers: { 'if-match': etag } };
-  return requestKey('PUT', { ...condition, body: formatValueBody(text) }, (response, keyName) => {
+  return requestKey('PUT', { ...condition, body: formatValueBody(text) }, (stored) => {
     untypedText = text;
-    lastShown.value = { key: keyName, etag: response.headers?.get('etag') ?? '', expires };
-    return describeWrite(response, 'PUT');
+    lastShown.value = { ...stored, expires };
   });
 }
 
@@ -170,10 +202,7 @@ function confirmDelete(): void {
     action: 'Delete',
   };
   props.confirmDialog?.open(question, () =>
-    requestKey('DELETE', { headers }, (response) => {
-      lastShown.value = undefined;
-      return describeWrite(response, 'DELETE');
-    }),
+    requestKey('DELETE', { headers }, () => (lastShown.value = undefined)),
   );
 }
 
@@ -193,12 +222,10 @@ function putRandomKeys(): void {
       'if-none-match': '*',
     }),
   );
-  void runWithStatus(
-    `put ${RANDOM_KEY_COUNT} random keys`,
-    Promise.all(requests),
-    (responses) =>
-      `${responses.filter(({ status }) => status === 200 || status === 201).length} were written`,
-  );
+  void runWithStatus('PUT', `${RANDOM_KEY_COUNT} random keys`, Promise.all(requests), (responses) => {
+    const count = responses.filter(isSuccess).length;
+    return `${count} were written${count < RANDOM_KEY_COUNT ? '; the others failed, or may still take effect' : ''}`;
+  });
 }
 </script>
 
@@ -229,10 +256,10 @@ function putRandomKeys(): void {
       <SteadyButton :disabled="isBusy" data-action="random" @click="confirmRandomKeys">Random data</SteadyButton>
       <button v-if="draft" type="button" data-action="restore" @click="restoreDraft">Restore typed value</button>
     </span>
-    <p v-if="shown?.expires !== undefined" class="small expiry" data-expiry>
-      Expires at {{ new Date(shown.expires).toLocaleString() }}. Put keeps that time.
-    </p>
-    <p class="small message" role="status" data-request-status><LegibleText :text="message" /></p>
+    <p v-if="expiry" class="small expiry" data-expiry>{{ expiry }}</p>
+    <div class="small message" role="status" data-request-status>
+      <p v-for="({ text }, index) in statusLines" :key="index"><LegibleText :text="text" /></p>
+    </div>
   </form>
 </template>
 

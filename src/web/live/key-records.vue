@@ -20,8 +20,7 @@ const props = defineProps<{
 
 const MAX_SHOWN_LENGTH = 160;
 
-const storedRecords = computed(() => [...props.records.values()].flatMap(({ record }) => record ?? []));
-const newestVersion = computed(() => findNewestVersion(storedRecords.value));
+const newestVersion = computed(() => findNewestVersion(props.records));
 /** One row per replica, primary first, followed by any other nodes that have a record. */
 const rows = computed(() => {
   const nonReplicas = [...props.records].filter(
@@ -54,7 +53,7 @@ function formatValue(record: KeyRecord | undefined, isUnresponsive: boolean): st
   if (record === undefined) return isUnresponsive ? 'unknown' : 'does not have it';
   // The controller sends only the start of a long value.
   const { value, length: fullLength = 0 } = record;
-  if (value === undefined) return 'deleted';
+  if (value === undefined) return 'deleted or expired';
   return fullLength > MAX_SHOWN_LENGTH
     ? `${value.slice(0, MAX_SHOWN_LENGTH)} … (${fullLength} characters)`
     : value;

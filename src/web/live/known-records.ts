@@ -53,10 +53,13 @@ export function describeHolders(records: ReadonlyMap<number, KnownRecord>): stri
   ].join('; ');
 }
 
-/** Returns the newest version among the records, or undefined if there are none. A version looks like `7@2.1+`. */
-export function findNewestVersion(records: readonly KeyRecord[]): string | undefined {
-  return records
-    .map(({ version }) => version)
-    .sort(new Intl.Collator('en', { numeric: true }).compare)
+/** Orders versions, which look like `7@2.1+`. */
+export const compareVersions = new Intl.Collator('en', { numeric: true }).compare;
+
+/** Returns the newest version among the records, or undefined if there are none. */
+export function findNewestVersion(records: ReadonlyMap<number, KnownRecord>): string | undefined {
+  return [...records.values()]
+    .flatMap(({ record }) => record?.version ?? [])
+    .sort(compareVersions)
     .at(-1);
 }

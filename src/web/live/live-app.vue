@@ -17,6 +17,7 @@ import HourBand from './hour-band.vue';
 import KeyForm from './key-form.vue';
 import KeyList from './key-list.vue';
 import KeyRecords from './key-records.vue';
+import { findNewestVersion } from './known-records.ts';
 import LiveCards from './live-cards.vue';
 import LiveRing from './live-ring.vue';
 import { LoadSampler } from './load-sampler.ts';
@@ -103,7 +104,8 @@ onBeforeUnmount(() => {
 async function runOperation(label: string, method: string, path: string) {
   operationStatus.value = `${label} …`;
   const response = await controller.request(method, path);
-  operationStatus.value = response.status === 202 ? '' : `${label}: ${describeFailure(response)}`;
+  if (response.status !== 202) operationStatus.value = `${label}: ${describeFailure(response)}`;
+  else if (operationStatus.value === `${label} …`) operationStatus.value = '';
 }
 
 const replayFault = ({ node, beganAt }: Fault) =>
@@ -197,7 +199,7 @@ function handleSignal(action: 'pause' | 'continue' | 'kill', node: number) {
           <h1 :class="summary?.state" data-safety>{{ summary?.headline ?? 'Looking for the cluster …' }}</h1>
           <p class="outlook" data-outlook>{{ summary?.outlook }}</p>
         </div>
-        <HourBand :faults="faults" :now="nowMs / 1_000" />
+        <HourBand v-if="state" :faults="faults" :now="nowMs / 1_000" />
       </template>
       <section v-show="isShown" class="nodes" aria-labelledby="nodes">
         <div class="head">
@@ -224,6 +226,7 @@ function handleSignal(action: 'pause' | 'continue' | 'kill', node: number) {
           <KeyForm
             ref="keyForm" :confirm-dialog="confirmDialog"
             :controller="controller" :selected-key="selectedKey" :replicas="replicas" :cards="cards"
+            :newest-version="findNewestVersion(records)" :now-ms="nowMs"
             @select="details.selectKey($event)" @request-done="details.refreshSelectedRecords()"
           />
           <KeyRecords
@@ -306,6 +309,8 @@ h1 { font: 400 clamp(1.2rem, 1rem + 0.9vw, 1.7rem) / 1.28 var(--serif); overflow
   header [role="status"] { order: 1; width: 100%; }
   main { padding: 0.6rem; }
   .columns { grid-template-columns: minmax(0, 1fr); }
+  /* The form comes first, then the ring, and then the long column of cards. */
+  .ring-panel, .nodes, .locks, .charts { order: 1; }
 }
 
 @media (max-width: 600px), (pointer: coarse) {
