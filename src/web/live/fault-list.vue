@@ -30,28 +30,18 @@ function explainMissingRecovery({ isObserved, resumedAt }: Fault): string {
   return isObserved ? '…' : UNKNOWN_TIME;
 }
 
-/** The most recent faults, with bars that are scaled to the longest duration among them. */
-const rows = computed(() => {
-  const recentFaults = props.faults.slice(0, MAX_ROWS).map((fault) => ({
+const rows = computed(() =>
+  props.faults.slice(0, MAX_ROWS).map((fault) => ({
     ...fault,
     timeOfDay: new Date(fault.beganAt * 1_000).toTimeString().slice(0, 'hh:mm:ss'.length),
     detectionSeconds: secondsBetween(fault.beganAt, fault.detectedAt),
     recoverySeconds: secondsBetween(fault.resumedAt, fault.recoveredAt),
-  }));
-  const maxSeconds = Math.max(
-    1,
-    ...recentFaults.flatMap(({ detectionSeconds, recoverySeconds }) => [
-      detectionSeconds ?? 0,
-      recoverySeconds ?? 0,
-    ]),
-  );
-  const toBarWidth = (duration: number | undefined) => `${((duration ?? 0) / maxSeconds) * 100}%`;
-  return recentFaults.map((row) => ({
-    ...row,
-    detectionBarWidth: toBarWidth(row.detectionSeconds),
-    recoveryBarWidth: toBarWidth(row.recoverySeconds),
-  }));
-});
+  })),
+);
+const maxSeconds = computed(() =>
+  Math.max(1, ...rows.value.flatMap((row) => [row.detectionSeconds ?? 0, row.recoverySeconds ?? 0])),
+);
+const toBarWidth = (seconds = 0) => `${(seconds / maxSeconds.value) * 100}%`;
 </script>
 
 <template>
@@ -72,10 +62,10 @@ const rows = computed(() => {
             >Replay</button>
           </td>
           <td>
-            <i class="detection" :style="{ width: row.detectionBarWidth }"></i>{{ row.detectionSeconds ?? explainMissingDetection(row) }}
+            <i class="detection" :style="{ width: toBarWidth(row.detectionSeconds) }"></i>{{ row.detectionSeconds ?? explainMissingDetection(row) }}
           </td>
           <td>
-            <i class="recovery" :style="{ width: row.recoveryBarWidth }"></i>{{ row.recoverySeconds ?? explainMissingRecovery(row) }}
+            <i class="recovery" :style="{ width: toBarWidth(row.recoverySeconds) }"></i>{{ row.recoverySeconds ?? explainMissingRecovery(row) }}
           </td>
         </tr>
       </tbody>

@@ -1,5 +1,5 @@
 import { seesAlive } from './card.ts';
-import type { ClusterState, ClusterUpdate, NodeFault } from './updates.ts';
+import type { ClusterState, NodeFault } from './updates.ts';
 
 /**
  * A fault of a node in a live cluster, with the times at which the cluster detected it and
@@ -33,9 +33,8 @@ export function trackFaults(
   state: ClusterState,
   connectedAt: number,
 ): readonly Fault[] {
-  const { update, statuses } = state;
-  const isClusterRecovered = isRecovered(update, statuses);
-  return update.faults.map(({ node_id: node, kind, since: beganAtMs, until: resumedAtMs }): Fault => {
+  const isClusterRecovered = isRecovered(state);
+  return state.update.faults.map(({ node_id: node, kind, since: beganAtMs, until: resumedAtMs }): Fault => {
     const beganAt = beganAtMs / 1_000;
     const previous = previousFaults.find((fault) => fault.node === node && fault.beganAt === beganAt);
     const isObserved = previous?.isObserved ?? beganAt >= connectedAt;
@@ -61,7 +60,7 @@ function isDetected(node: number, { statuses }: ClusterState): boolean {
 }
 
 /** Returns whether all nodes are online in the same epoch, consider each other alive, and hold no hints. */
-function isRecovered({ nodes }: ClusterUpdate, statuses: ClusterState['statuses']): boolean {
+function isRecovered({ update: { nodes }, statuses }: ClusterState): boolean {
   const epochs = new Set([...statuses.values()].map(({ epoch }) => epoch?.number));
   return nodes.every(({ address, status }) => {
     const nodeStatus = statuses.get(address);

@@ -31,15 +31,6 @@ const countKeys = (status: NodeStatus | undefined) =>
 const maxKeys = computed(() =>
   Math.max(1, ...props.cards.map((card) => countKeys(card.reportedStatus) ?? 0)),
 );
-/** The nodes that report a value, not a tombstone, for the selected key. */
-const holders = computed(
-  () =>
-    new Set(
-      [...props.records].flatMap(([id, { record, isUnresponsive }]) =>
-        isUnresponsive || record?.value === undefined ? [] : [id],
-      ),
-    ),
-);
 
 const formatCount = (value: number | undefined) => value?.toLocaleString('en') ?? '–';
 const formatRate = (value: number | undefined) => value?.toFixed(value < 10 ? 1 : 0) ?? '–';
@@ -49,9 +40,10 @@ const displayedCards = computed(() =>
     const rates = props.rates.get(address);
     const keyCount = countKeys(reportedStatus);
     const replicaIndex = node === undefined ? -1 : props.replicas.indexOf(node);
+    const known = node === undefined ? undefined : props.records.get(node);
     return {
       ...card,
-      hasKey: node !== undefined && holders.value.has(node),
+      hasKey: known?.isUnresponsive === false && known.record?.value !== undefined,
       role: replicaIndex < 0 ? '' : (REPLICA_ROLES[replicaIndex] ?? 'replica'),
       color: node === undefined ? 'var(--line)' : `var(--${hostColorName(node)})`,
       barWidth: `${100 * (getFullness(reportedStatus) ?? (keyCount ?? 0) / maxKeys.value)}%`,
