@@ -1,9 +1,11 @@
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
+import { findFailures } from '../../src/runner/report/recording/find-failures.ts';
+import { playScenario } from '../../src/runner/report/recording/played-run.ts';
+import { buildScenario } from '../../src/runner/report/session/build-scenario.ts';
 import { LESSONS } from '../../src/web/lessons/lessons.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
-import { playTestcase } from './play-testcase.ts';
 
 test('there are ten lessons, each with an existing testcase', (t) => {
   t.is(LESSONS.length, 10);
@@ -13,9 +15,29 @@ test('there are ten lessons, each with an existing testcase', (t) => {
   );
 });
 
+/** The headline shows these above the lesson. If a count changes, the lesson's text must explain the new ones. */
+const EXPLAINED_FAILURES = {
+  Quorum: 1,
+  Partition: 24,
+  'Hinted handoff': 3,
+  'A resurrected delete': 1,
+  'R + W > N is not enough': 3,
+  'Membership change': 3,
+  Linearizable: 10,
+};
+
 for (const { title, testcase, steps } of LESSONS) {
   test(`the lesson “${title}” goes forward within its run, and names what is there`, (t) => {
-    const { playback, scenario } = playTestcase(testcase);
+    const run = playScenario(
+      buildScenario({
+        file: testcase,
+        text: readFileSync(join(repositoryRoot, 'testcases', testcase), 'utf8'),
+        seed: undefined,
+        changes: [],
+      }),
+    );
+    const { playback, scenario } = run;
+    t.is(findFailures(run).length, EXPLAINED_FAILURES[title] ?? 0);
     t.is(playback.outcome.verdict, 'holds');
     for (const [nth, { tick, node, key }] of steps.entries()) {
       t.true(tick < scenario.endTick, `tick ${tick} of ${scenario.endTick}`);

@@ -9,7 +9,7 @@ import { LESSONS } from './lessons.ts';
 const props = defineProps<{ openTestcase: (file: string) => Promise<boolean> }>();
 const emit = defineEmits<{ close: []; list: [] }>();
 
-// The player ends the lesson when it shows another run.
+// The player ends the lesson when it opens another testcase or seed, but not for a fork.
 const player = usePlayer();
 const lessonIndex = computed(() => player.lesson.value?.index ?? -1);
 const stepIndex = computed(() => player.lesson.value?.step ?? 0);
@@ -24,6 +24,7 @@ function goToStep(position: number, index = lessonIndex.value) {
   player.lesson.value = { index, step: position };
   if (step.value === undefined) return;
   const { tick, tab, node, key } = step.value;
+  if (player.branch.parent) player.switchTo(player.originalBranch);
   if (key !== undefined) player.selectedKey.value = key;
   if (tab !== undefined) player.tab.value = tab;
   player.selectedNode.value = node;
@@ -50,7 +51,8 @@ function goToStep(position: number, index = lessonIndex.value) {
       </li>
     </ol>
     <template v-else>
-      <p class="muted">{{ lesson.summary }}</p>
+      <p v-if="player.branch.parent" class="muted">You are in a fork. The steps describe the run as written, and return to it.</p>
+      <p v-else class="muted">{{ lesson.summary }}</p>
       <p class="step-text" aria-live="polite">
         <b class="numbers">{{ stepIndex + 1 }}/{{ lesson.steps.length }}</b> {{ step?.text }}
       </p>

@@ -170,7 +170,7 @@ export const LESSONS: readonly Lesson[] = [
         tick: 420,
         tab: 'nodes',
         node: 3,
-        text: 'n3 has crashed, but stays a member for a long time. Writes to its keys still reach two of three replicas.',
+        text: 'n3 has crashed, but stays a member for a long time. Writes to its keys still reach two of three replicas. Only from tick 1100 to 1150, when n1 and n2 are down too, do three puts end without a known result.',
       },
       {
         tick: 700,
@@ -245,9 +245,9 @@ export const LESSONS: readonly Lesson[] = [
     testcase: 'ring/a-join-under-load-breaks-no-promise.yaml',
     steps: [
       {
-        tick: 695,
+        tick: 735,
         tab: 'nodes',
-        text: 'Five nodes own the ring, and they agree on that, even if some of them suspect each other. This is epoch 1.',
+        text: 'Five nodes agree that they own the ring: this is epoch 1. n6 has just started, and refuses three requests as unavailable, since it learns of that ring only at tick 739. A refused put has changed nothing.',
       },
       {
         tick: 810,
@@ -263,7 +263,7 @@ export const LESSONS: readonly Lesson[] = [
       {
         tick: 2300,
         tab: 'story',
-        text: 'Clients sent requests all the time, and every key is linearizable.',
+        text: 'Clients sent requests all the time, only those three failed, and every key is linearizable.',
       },
     ],
   },

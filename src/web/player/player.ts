@@ -41,7 +41,7 @@ export class Player {
   /** The digest that the link has promised for the current branch. */
   readonly expectedDigest = ref<string>();
   readonly tab = ref<Tab>('story');
-  /** The lesson that narrates the current branch, by its index and that of its step. */
+  /** The lesson that narrates the original run, by its index and that of its step. */
   readonly lesson = shallowRef<{ readonly index: number; readonly step: number }>();
   /** The playback time in fractional ticks. */
   readonly time = ref(0);
@@ -146,6 +146,7 @@ export class Player {
   open(request: RunRequest, forks: readonly Fork[] = []): Promise<boolean> {
     return this.#load(request, forks, (branch) => {
       this.history.value = undefined;
+      this.lesson.value = undefined;
       this.selectedNode.value = undefined;
       this.selectedKey.value = branch.playback.keys[0];
       this.visibleRange.value = this.fullRange;
@@ -254,7 +255,6 @@ export class Player {
       ({ to, isLostKey }) => isLostKey || to >= branch.forkedAt,
     );
     this.expectedDigest.value = undefined;
-    this.lesson.value = undefined;
     this.setVisibleRange(this.visibleRange.value);
     this.goTo(this.time.value);
   }
