@@ -10,14 +10,14 @@ async function sendRead(page: Page, time: number, key?: string) {
 
 inBrowser('a request in the middle of a run is the only new result', async (t) => {
   const { page } = await open();
-  t.regex(await sendRead(page, 160), /at tick 160 ends with ok, '\w+'$/);
+  t.regex(await sendRead(page, 160), /at tick 160 succeeds with '\w+'$/);
   t.is(await page.locator('[data-changed] li').count(), 1);
   await page.close();
 });
 
 inBrowser('after a request at the last tick, the run goes on until the reply', async (t) => {
   const { page } = await open();
-  t.regex(await sendRead(page, 699), /at tick 699 ends with ok, '\w+'$/);
+  t.regex(await sendRead(page, 699), /at tick 699 succeeds with '\w+'$/);
   await page.close();
 });
 
@@ -37,6 +37,7 @@ inBrowser('a fork that moves the later crashes says so', async (t) => {
   await chooseInMenu(page, 120, 5, 'Pause');
   t.regex(await page.locator('[data-moved-faults]').innerText(), /n3 down at 175 instead of n8/);
   t.notRegex(await page.locator('h1').innerText(), /remains/);
+  await page.locator('.steps').getByText('n5 is paused (your change)').waitFor();
   await page.close();
 });
 
@@ -50,7 +51,7 @@ inBrowser('a fork cites no earlier failure, a long key is cut, and the seeds hav
   t.is(await page.locator('[data-story]').count(), 0);
   t.regex(
     await sendRead(page, 400, 'k'.repeat(300)),
-    /^n1 is asked to read k{40}… at 400: .* ends with failed/,
+    /^n1 is asked to read k{40}… at 400: .* finds no such key/,
   );
   await page.locator('[data-seed]').fill(`${Number.MAX_SAFE_INTEGER}`);
   await page.keyboard.press('Enter');

@@ -42,10 +42,10 @@ inBrowser('requests from the menu fork the run, build on each other, and reopen 
   await page.locator('[data-story]').waitFor();
   const dialog = page.locator('[data-request]');
   for (const [time, verb, result] of [
-    [400, 'create', "ok, 'new400'"],
-    [410, 'update', "ok, 'new410'"],
-    [420, 'read', "ok, 'new410'"],
-    [430, 'delete', 'ok'],
+    [400, 'create', " with 'new400'"],
+    [410, 'update', " with 'new410'"],
+    [420, 'read', " with 'new410'"],
+    [430, 'delete', ''],
   ] as const) {
     await chooseInMenu(page, time, 1, 'Send it a request');
     await dialog.getByLabel(verb).check();
@@ -54,7 +54,7 @@ inBrowser('requests from the menu fork the run, build on each other, and reopen 
     const headline = await page
       .locator('h1', { hasText: `n1 is asked to ${verb} <img> at ${time}` })
       .innerText();
-    t.true(headline.endsWith(`ends with ${result}`), headline);
+    t.true(headline.endsWith(`succeeds${result}`), headline);
   }
   const digest = await page.locator('[data-digest]').innerText();
   await timeIs(page, 440);

@@ -15,6 +15,8 @@ import {
   slowDown,
 } from '../../src/web/branches/fault-changes.ts';
 import { delayPacket, deliverFirst, dropPacket } from '../../src/web/branches/packet-changes.ts';
+import { listSteps } from '../../src/web/story/steps.ts';
+import { EventTimes } from '../../src/web/world/event-times.ts';
 import { describeMovedFaults } from '../../src/web/world/fault-intervals.ts';
 import { playTestcase } from './play-testcase.ts';
 
@@ -46,11 +48,20 @@ const deeds = {
 };
 
 for (const [name, deed] of Object.entries(deeds)) {
-  test(`${name} forks the run: the past stays as it was to the event, and the file of the branch runs alike`, (t) => {
+  test(`${name} forks the run: the past stays as it was, the story tells the change, and the file runs alike`, (t) => {
     const branch = playTestcase('multifailure.conf', 1, deed);
     const parts = must(findFirstDifference(log, branch.playback.log), 'a parting');
     t.true((log.tick[parts] ?? 0) >= AT - 1, `parts at tick ${log.tick[parts]}`);
     t.not(branch.playback.outcome.digest, base.playback.outcome.digest);
+    const { playback } = branch;
+    const times = new EventTimes(playback.log, playback.outcome.endTick);
+    const told = listSteps([], { playback, times, changes: deed }).filter(({ text }) =>
+      /your change/.test(text),
+    );
+    t.deepEqual(
+      told.map(({ eventIndex }) => playback.log.tick[eventIndex]),
+      deed.map(({ at }) => at).sort(),
+    );
     const again = playText('branch.yaml', formatScenario(branch.scenario));
     t.is(again.playback.outcome.digest, branch.playback.outcome.digest);
   });
@@ -62,12 +73,13 @@ test('a fork is named by its changes alone', (t) => {
   const message = `a message n${log.node[sent]} → n${log.peer[sent]} of tick 59`;
   t.is(name(deeds['restart with a lost disk']), 'n3 starts with an empty disk at 60');
   t.is(name(deeds['a slow node']), 'n2 is slow by 10 ticks at 60');
+  t.is(name(deeds['a clock that is ahead']), 'the clock of n2 is 40 ticks ahead at 60');
   t.is(name(deeds['a one-way cut']), 'n4 cannot reach n5 at 60');
   t.is(name(deeds['a late message']), `${message} is 30 ticks late`);
   t.is(name([{ at: AT, crash: ['n1', 'n2'], until: 90 }]), 'crash n1 n2 at 60 until 90');
   t.is(
     name([...deeds.crash, ...deeds.partition, ...deeds['a lost message']]),
-    'n3 crashes at 60, n2 cut off at 60, and 1 more change',
+    'n3 crashes at 60, n2 is cut off at 60, and 1 more change',
   );
 });
 

@@ -22,9 +22,9 @@ export function describeChanges(
 ): string {
   const texts = [
     ...describeRemovals(changes, origin, fork),
-    ...changes.flatMap((change) =>
-      isRemoval(change) ? [] : describeAddedFault({ ...renameHosts(change, fork.names), at: change.at }),
-    ),
+    ...changes
+      .filter((change) => !isRemoval(change))
+      .map((change) => describeAddedFault(change, fork) + describeTime(change)),
   ];
   const omittedCount = texts.length - MAX_DESCRIBED;
   const shownText = texts.slice(0, MAX_DESCRIBED).join(', ');
@@ -44,28 +44,34 @@ function describeRemovals(
 }
 
 /** Faults that the menus offer have a wording of their own; others use the syntax of a scenario file. */
-function describeAddedFault(change: ScenarioChange): string {
-  const { at, until, ...fields } = change;
-  const timeText = until === undefined ? `at ${at}` : `at ${at} until ${until}`;
-  const text =
-    describeHostButton(change) ??
+export function describeAddedFault(change: ScenarioChange, { names }: Playback): string {
+  const { at: _, until: __, ...fields } = renameHosts(change, names) as Fields;
+  return (
+    describeHostButton(fields) ??
+    describeClock(fields) ??
     describeSlowdown(fields) ??
     describePartition(fields) ??
-    describeRequest(fields);
-  return describePacketFault(fields) ?? `${text ?? formatValue(fields)} ${timeText}`;
+    describeRequest(fields) ??
+    describePacketFault(fields) ??
+    formatValue(fields)
+  );
+}
+
+/** The fault of a packet is described with the tick in which the packet is sent. */
+function describeTime({ at, until, packet }: ScenarioChange): string {
+  if (packet !== undefined) return '';
+  return until === undefined ? ` at ${at}` : ` at ${at} until ${until}`;
 }
 
 /** The fields of a fault in a scenario file. The functions below return undefined for other faults. */
 type Fields = Readonly<Record<string, unknown>>;
 
 /** Recognizes a button of a node's menu by checking whether it would create this very change. */
-function describeHostButton(change: ScenarioChange): string | undefined {
+function describeHostButton(fields: Fields): string | undefined {
   // Such a change has the form `{ at: 40, crash: 'n2' }`, so its first string is the host.
-  const host = Object.values(change).find((value) => typeof value === 'string') ?? '';
-  const json = JSON.stringify(change);
-  const button = HOST_BUTTONS.find(
-    ({ createChange }) => JSON.stringify(createChange(change.at, host)) === json,
-  );
+  const host = Object.values(fields).find((value) => typeof value === 'string') ?? '';
+  const json = JSON.stringify({ at: 0, ...fields });
+  const button = HOST_BUTTONS.find(({ createChange }) => JSON.stringify(createChange(0, host)) === json);
   return button && `${host} ${button.effect}`;
 }
 
@@ -83,6 +89,12 @@ function describeRequest({ operation = {} }: Fields): string | undefined {
   return verb && `${by === 'any' ? 'a node' : by} is asked to ${verb} ${formatKey(`${fields[verb]}`)}`;
 }
 
+function describeClock({ clock = {} }: Fields): string | undefined {
+  const { host, offset, ...others } = clock as Fields;
+  if (typeof offset !== 'number' || Object.keys(others).length > 0) return undefined;
+  return `the clock of ${formatValue(host)} is ${formatCount(Math.abs(offset), 'tick')} ${offset < 0 ? 'behind' : 'ahead'}`;
+}
+
 function describeSlowdown({ slow: hosts, by: delayTicks }: Fields): string | undefined {
   return hosts === undefined ? undefined : `${formatValue(hosts)} is slow by ${delayTicks} ticks`;
 }
@@ -90,7 +102,7 @@ function describeSlowdown({ slow: hosts, by: delayTicks }: Fields): string | und
 function describePartition({ partition, oneWay }: Fields): string | undefined {
   if (!Array.isArray(partition) || partition.length !== 2) return undefined;
   const [firstSide, secondSide] = partition.map(formatValue);
-  return oneWay === true ? `${firstSide} cannot reach ${secondSide}` : `${firstSide} cut off`;
+  return oneWay === true ? `${firstSide} cannot reach ${secondSide}` : `${firstSide} is cut off`;
 }
 
 /** Formats a JSON value as plain words: `{ crash: ['n2', 'n3'], for: 10 }` becomes `crash n2 n3, for 10`. */

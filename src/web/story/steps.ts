@@ -1,14 +1,19 @@
 import { formatCount } from '../../base/lib/words.ts';
 import { groupBy } from '../../check/collections.ts';
 import type { StoryLine } from '../../runner/explain/steps/line.ts';
+import { isRemoval } from '../../runner/report/recording/change.ts';
 import { getKindCode } from '../../runner/report/recording/event-log.ts';
 import { getNodeName, type Playback } from '../../runner/report/recording/playback.ts';
+import type { Branch } from '../branches/branch.ts';
+import { describeAddedFault } from '../branches/describe-changes.ts';
 
 /**
- * Lists the steps of the story tab in the order of the run: the lines that explain the selected failure, the
- * stabilizations, the crashes and the removals that follow them. The explanation itself has only the crashes that caused its failure.
+ * Lists the steps of the story tab in the order of the run: the user's changes, the lines that explain the selected
+ * failure, the stabilizations, the crashes and the removals that follow them. The explanation itself has only the
+ * faults that caused its failure.
  */
-export function listSteps(explanation: readonly StoryLine[], playback: Playback): readonly StoryLine[] {
+export function listSteps(explanation: readonly StoryLine[], branch: Branch): readonly StoryLine[] {
+  const { playback } = branch;
   const explained = new Set(explanation.map(({ eventIndex }) => eventIndex));
   const crashes = playback.worldEvents
     .filter(({ at }) => !explained.has(at))
@@ -21,9 +26,24 @@ export function listSteps(explanation: readonly StoryLine[], playback: Playback)
   const stabilizations = playback.stabilizations.map(({ eventIndex, from, text }) =>
     createStep(eventIndex, from, text),
   );
-  return [...explanation, ...crashes, ...removals, ...stabilizations].sort(
-    (a, b) => a.eventIndex - b.eventIndex,
-  );
+  const steps = [...explanation, ...crashes, ...removals, ...stabilizations];
+  return addChanges(steps, branch).toSorted((a, b) => a.eventIndex - b.eventIndex);
+}
+
+/** Marks the step that tells of each change of the user, and adds one where there is none. */
+function addChanges(known: readonly StoryLine[], { changes, playback, times }: Branch): readonly StoryLine[] {
+  let steps = known;
+  for (const change of changes.filter((one) => !isRemoval(one))) {
+    const [tick, text] = [change.at, describeAddedFault(change, playback)];
+    const step =
+      steps.find((other) => other.tick === tick && other.text === text) ??
+      createStep(times.countBefore(tick + 1) - 1, tick, text);
+    steps = [
+      ...steps.filter((other) => other !== step),
+      { ...step, text: `${text} (your change)`, weight: 'strong' },
+    ];
+  }
+  return steps;
 }
 
 /** Returns one step for all removals of a node while it is down. It stands at the first of them. */

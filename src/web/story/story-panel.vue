@@ -6,6 +6,7 @@
 import { computed, ref, watch } from 'vue';
 import type { Story } from '../../runner/explain/story.ts';
 import { formatKey } from '../../sim/trace/format/name.ts';
+import { describeResult } from '../branches/changed-results.ts';
 import { usePlayer } from '../player/player.ts';
 import LegibleText from '../style/legible-text.vue';
 import { listSteps } from './steps.ts';
@@ -17,7 +18,7 @@ const MAX_CHANGED_RESULTS = 30;
 const props = defineProps<{ story: Story | null | undefined }>();
 
 const player = usePlayer();
-const steps = computed(() => listSteps(props.story?.lines ?? [], player.branch.playback));
+const steps = computed(() => listSteps(props.story?.lines ?? [], player.branch));
 const changedResults = computed(() => player.comparison.value?.changed.slice(0, MAX_CHANGED_RESULTS) ?? []);
 const losses = computed(() => player.branch.findings.filter(({ isLostKey }) => isLostKey));
 
@@ -57,9 +58,8 @@ watch([currentEventIndex, container], scrollToCurrentLine, { flush: 'post' });
           <button type="button" class="quiet" @click="player.goPastEvent(after.requestEvent)">
             <span class="numbers tick">{{ after.from }}</span>
             <span>
-              <LegibleText :text="after.text" />:
-              <b><LegibleText :text="after.result" /></b> <span
-                v-if="before" class="small muted">before: <LegibleText :text="before.result" /></span>
+              <LegibleText :text="after.text" /> <b><LegibleText :text="describeResult(after)" /></b> <span
+                v-if="before" class="small muted">before: <LegibleText :text="describeResult(before)" /></span>
             </span>
           </button>
         </li>
