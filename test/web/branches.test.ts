@@ -50,7 +50,7 @@ const deeds = {
 for (const [name, deed] of Object.entries(deeds)) {
   test(`${name} forks the run: the past stays as it was, the story tells the change, and the file runs alike`, (t) => {
     const branch = playTestcase('multifailure.conf', 1, deed);
-    const parts = must(findFirstDifference(log, branch.playback.log), 'a parting');
+    const parts = must(findFirstDifference(base.playback, branch.playback), 'a parting');
     t.true((log.tick[parts] ?? 0) >= AT - 1, `parts at tick ${log.tick[parts]}`);
     t.not(branch.playback.outcome.digest, base.playback.outcome.digest);
     const { playback } = branch;
@@ -66,6 +66,12 @@ for (const [name, deed] of Object.entries(deeds)) {
     t.is(again.playback.outcome.digest, branch.playback.outcome.digest);
   });
 }
+
+test("two runs that give an own node's messages other codes do not diverge for that", (t) => {
+  const run = (code) => ({ log: { ...log, length: 1, message: [code] }, messageKinds: [['ping', code]] });
+  t.is(findFirstDifference(run(200), run(201)), undefined);
+  t.is(findFirstDifference(run(200), { ...run(201), messageKinds: [['pong', 201]] }), 0);
+});
 
 test('a fork is named by its changes alone', (t) => {
   const name = (changes: readonly ScenarioChange[]) =>

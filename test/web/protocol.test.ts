@@ -57,7 +57,7 @@ for (const [file, at] of [
         value: 'new',
       };
       const fork = playTestcase(file, 1, [createRequestChange(playback, at, request)]);
-      t.is(fork.playback.log.tick[findFirstDifference(playback.log, fork.playback.log) ?? -1], at, verb);
+      t.is(fork.playback.log.tick[findFirstDifference(playback, fork.playback) ?? -1], at, verb);
       const added = compareOperations(playback, fork.playback).changed.filter(({ before }) => !before);
       t.deepEqual(
         added.map(({ after }) => [after.key, after.end]),

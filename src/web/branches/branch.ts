@@ -1,5 +1,4 @@
 import type { ScenarioChange } from '../../runner/report/recording/change.ts';
-import type { EventLog } from '../../runner/report/recording/event-log.ts';
 import type { RunFindings } from '../../runner/report/recording/finding.ts';
 import type { Playback } from '../../runner/report/recording/playback.ts';
 import type { RunRequest } from '../../runner/report/session/simulator.ts';
@@ -77,7 +76,11 @@ export async function openBranch(source: RunSource, request: RunRequest, parent?
 }
 
 /** Returns the index of the first event at which two runs diverge, or undefined if their logs are equal. */
-export function findFirstDifference(a: EventLog, b: EventLog): number | undefined {
+export function findFirstDifference(first: Playback, second: Playback): number | undefined {
+  const [a, b] = [first.log, second.log];
+  // The codes of an own node's messages depend on the whole run.
+  const secondCodes = new Map(second.messageKinds);
+  const toSecondCode = new Map(first.messageKinds?.map(([name, code]) => [code, secondCodes.get(name)]));
   const sharedLength = Math.min(a.length, b.length);
   for (let index = 0; index < sharedLength; index += 1) {
     const isEqual =
@@ -85,7 +88,7 @@ export function findFirstDifference(a: EventLog, b: EventLog): number | undefine
       a.tick[index] === b.tick[index] &&
       a.node[index] === b.node[index] &&
       a.peer[index] === b.peer[index] &&
-      a.message[index] === b.message[index];
+      (toSecondCode.get(a.message[index] as number) ?? a.message[index]) === b.message[index];
     if (!isEqual) return index;
   }
   return a.length === b.length ? undefined : sharedLength;

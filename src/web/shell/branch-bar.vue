@@ -10,7 +10,7 @@ const player = usePlayer();
 const divergence = computed(() => {
   const [current, compared] = [player.branch, player.branch.parent];
   if (compared === undefined) return undefined;
-  const eventIndex = findFirstDifference(current.playback.log, compared.playback.log);
+  const eventIndex = findFirstDifference(current.playback, compared.playback);
   if (eventIndex === undefined) return { eventIndex, text: 'the same events' };
   // One of the logs may end just before this event.
   const tick = current.playback.log.tick[eventIndex] ?? compared.playback.log.tick[eventIndex];

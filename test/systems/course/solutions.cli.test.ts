@@ -1,10 +1,13 @@
 import { mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
+import { changeScenario } from '../../../src/runner/report/recording/change-scenario.ts';
+import { playScenario } from '../../../src/runner/report/recording/played-run.ts';
 import { simulate } from '../../../src/runner/run/simulate.ts';
 import { buildSolution } from '../../../src/systems/course/build.ts';
 import { runInFramework } from '../../../src/systems/course/own-framework.ts';
 import { loadTestcase } from '../../../src/tester/load.ts';
+import { findFirstDifference } from '../../../src/web/branches/branch.ts';
 import { ORRERY_CACHE, temporaryFolder, testcases } from '../../cli/application.ts';
 import { follow } from '../../cli/follow.ts';
 import { LINUX, needs } from '../../needs.ts';
@@ -152,6 +155,17 @@ test('a failed replica that a solution still lists is not failed again', async (
   const { folder, run } = createProject(t, { mp2: { storage: 0 } });
   await run(['read.conf', '--protocol', 'mp2']);
   t.is(readFileSync(join(folder, 'dbg.log'), 'utf8').match(/Node failed at time=225/g)?.length, 2);
+});
+
+test('a fork of a solution equals its original up to the change', (t) => {
+  const { folder } = createProject(t, { mp2: { storage: 0 } });
+  const { ORRERY_CACHE: previous = '' } = process.env;
+  t.teardown(() => Object.assign(process.env, { ORRERY_CACHE: previous }));
+  Object.assign(process.env, { ORRERY_CACHE });
+  const scenario = loadTestcase(join(testcases, 'read.conf'), { protocol: join(folder, 'mp2') }).build(1);
+  const fork = changeScenario(scenario, [{ at: 400, slow: 'n1', by: 10 }]);
+  const [before, after] = [scenario, fork].map((one) => playScenario(one).playback);
+  t.is(after.log.tick[findFirstDifference(before, after)], 400);
 });
 
 test('a class gets a row for each folder, whatever happens to the others', async (t) => {
