@@ -69,10 +69,14 @@ test('a fork is judged by the checkers, and gets no points', (t) => {
 
 for (const [verdict, file, change] of [
   ['undecided', 'read.conf', { at: 225, crash: 'n5' }],
+  ['undecided', 'read.conf', { at: 160, slow: 'n5', by: 10 }],
+  ['undecided', 'singlefailure.conf', { at: 160, pause: 'n1' }],
+  ['holds', 'create.conf', { at: 160, pause: 'n1' }],
+  ['holds', 'read.conf', { at: 160, operation: { delete: '0FsU9' } }],
   ['holds', 'read.conf', { at: 160, operation: { update: '0FsU9', value: 'new' } }],
   ['broken', 'museum/a-slow-clock-loses-writes.yaml', { at: 1, slow: 'n1', by: 1 }],
 ] as const)
-  test(`a fork and its file have the same verdict: ${verdict}`, (t) => {
+  test(`a fork and its file have the same verdict: ${verdict} for ${file} with ${JSON.stringify(change)}`, (t) => {
     const { run, playback } = opened(file, [change]);
     const text = session.exportScenario(run);
     const { film } = session.open({ file: 'fork.yaml', text, seed: undefined, changes: [] });
@@ -80,9 +84,24 @@ for (const [verdict, file, change] of [
     t.like(film.outcome, { verdict, digest: playback.outcome.digest });
   });
 
-test('a fork that changes no event has the digest of its testcase', (t) => {
-  const digestOf = (changes) => opened('read.conf', changes).playback.outcome.digest;
-  t.is(digestOf([{ at: 1, without: [] }]), digestOf([]));
+test('a fork names a read that its crashes allow to miss a write, and what it has not checked', (t) => {
+  const { rows } = opened('read.conf', [{ at: 160, slow: 'n5', by: 10 }]).playback.outcome;
+  t.regex(rows[0].seen, /^the read of 0FsU9 at tick 275 missed an acknowledged write.*; not checked: /);
+});
+
+test('without fixed values, a read fails that misses a write although no replica has crashed', (t) => {
+  const text = `title: a
+profile: classic
+cluster: { nodes: 6 }
+faults:
+  - { at: 50, partition: [[n1, n2, n3], [n4, n5, n6]] }
+  - { at: 150, operation: { create: k, value: v, by: n1 } }
+  - { at: 200, operation: { read: k, by: n4 } }
+end: 300
+expect: { expected-reads: unchecked }`;
+  const { outcome } = session.open({ file: 'a.yaml', text, seed: 1, changes: [] }).film;
+  t.is(outcome.verdict, 'broken');
+  t.regex(outcome.rows[0].why, /\(read of k\) answered not-found/);
 });
 
 test('a testcase that shows a failure may hold once it is changed', (t) => {

@@ -10,7 +10,8 @@ import {
   REQUIRED_STORE_CHECKERS,
   UNCHECKED,
 } from '../../sim/scenario/expectation.ts';
-import { listPromises } from '../../sim/scenario/promises.ts';
+import { runsStore } from '../../sim/scenario/own-node.ts';
+import { isUnchecked, listPromises } from '../../sim/scenario/promises.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { SERVICES_PLACEHOLDER } from '../../sim/scenario/services.ts';
 import { findAtomicWorkload } from '../../sim/scenario/workload.ts';
@@ -76,6 +77,9 @@ function listRequiredCheckers(
   if (protocol?.file === SERVICES_PLACEHOLDER && (hasAssertions || !hasOtherJudge))
     checkers.push(...REQUIRED_SERVICE_CHECKERS);
   if (expectedReads(scenario).size > 0) checkers.push('expected-reads');
+  // Without fixed values, as in a fork of a classic testcase, reads are compared with the writes of the run.
+  if (scenario.profile === 'classic' && runsStore(scenario) && isUnchecked(scenario, 'expected-reads'))
+    checkers.push('quorum-reads');
   if (expectedAnswers(scenario).size > 0) checkers.push('expected-answers');
   if (ownChecker !== undefined) checkers.push(ownChecker);
   // Some of the store's checkers do not apply to a custom protocol.
