@@ -31,7 +31,7 @@ inBrowser('why did the read at tick 225 fail? the page says it in its first sent
 inBrowser('what if they had not? the fork plays at once, and says that the read succeeds', async (t) => {
   const { page, complaints } = await open(linkTo('read.conf'));
   await page.locator('[data-fork-without-cause]').click();
-  await headline(page).getByText('“read 0FsU9” at tick 225 succeeds now').waitFor();
+  await headline(page).getByText('“read 0FsU9” at tick 225 now succeeds').waitFor();
   // Only playing leads there, and it may be over already.
   const time = page.locator('[data-time]');
   while (Number(await time.inputValue()) < 230) await page.waitForTimeout(50);
@@ -208,7 +208,7 @@ inBrowser('a link to a fork shows no run until the fork is ready', async (t) => 
     }).observe(document, { subtree: true, childList: true, characterData: true });
   }`);
   await page.reload();
-  await headline(page).getByText('succeeds now').waitFor();
+  await headline(page).getByText('now succeeds').waitFor();
   t.deepEqual(await page.evaluate('[...digests]'), [digest]);
   await page.close();
 });
