@@ -33,7 +33,7 @@ function goToStep(position: number, index = lessonIndex.value) {
 </script>
 
 <template>
-  <section class="lessons panel" aria-label="Lessons" data-lessons>
+  <section class="lessons panel" :class="{ stepping: lesson }" aria-label="Lessons" data-lessons>
     <div class="row">
       <h2>{{ lesson?.title ?? `${LESSONS.length} lessons` }}</h2>
       <button v-if="lesson" type="button" class="small quiet" @click="emit('list')">all lessons</button>
@@ -52,7 +52,7 @@ function goToStep(position: number, index = lessonIndex.value) {
     </ol>
     <template v-else>
       <p v-if="player.branch.parent" class="muted">You are in a fork. The steps describe the run as written, and return to it.</p>
-      <p v-else class="muted">{{ lesson.summary }}</p>
+      <p v-else class="muted summary">{{ lesson.summary }}</p>
       <p class="step-text" aria-live="polite">
         <b class="numbers">{{ stepIndex + 1 }}/{{ lesson.steps.length }}</b> {{ step?.text }}
       </p>
@@ -97,4 +97,12 @@ function goToStep(position: number, index = lessonIndex.value) {
 }
 .step-text { font: 400 1.125rem/1.5 var(--serif); max-width: 62ch; }
 .step-text b { color: var(--accent); font-weight: 500; margin-right: 0.4rem; }
+
+/* On a phone, a step stays at the bottom of the screen, so that the ring which it describes is in view. */
+@media (max-width: 600px) {
+  .lessons.stepping { position: fixed; inset: auto 0 0; z-index: 10; padding: 0.5rem 0.7rem; gap: 0.3rem; }
+  :global(.run-page:has(.stepping)) { padding-bottom: calc(20vh + 9rem); }
+  .stepping .summary { display: none; }
+  .step-text { font-size: 1rem; line-height: 1.35; max-height: 20vh; overflow-y: auto; }
+}
 </style>
