@@ -41,7 +41,7 @@ test('a read fails no more where its replicas do not crash', (t) => {
   const [finding] = opened('read.conf').findings;
   const fork = opened('read.conf', [{ at: 225, without: finding?.acts ?? [] }]);
   t.deepEqual(fork.findings, []);
-  t.is(fork.playback.operations.find(({ request }) => request === 102)?.result, "ok, 'value79'");
+  t.is(fork.playback.operations.find(({ request }) => request === 102)?.result, "succeeds with 'value79'");
   t.regex(fork.survival, /a reply to 106 operations, and the group went through 2 crashes/);
 });
 
@@ -70,7 +70,9 @@ test('a fork is judged by the checkers, and gets no points', (t) => {
 for (const [verdict, file, change] of [
   ['undecided', 'read.conf', { at: 225, crash: 'n5' }],
   ['undecided', 'read.conf', { at: 160, slow: 'n5', by: 10 }],
-  ['undecided', 'singlefailure.conf', { at: 160, pause: 'n1' }],
+  ['holds', 'singlefailure.conf', { at: 160, pause: 'n1' }],
+  ['holds', 'msgdropsinglefailure.conf', { at: 160, crash: 'n1' }],
+  ['holds', 'multifailure.conf', { at: 160, operation: { create: 'k', value: 'v' } }],
   ['holds', 'create.conf', { at: 160, pause: 'n1' }],
   ['holds', 'read.conf', { at: 160, operation: { delete: '0FsU9' } }],
   ['holds', 'read.conf', { at: 160, operation: { update: '0FsU9', value: 'new' } }],

@@ -105,7 +105,7 @@ function handlePointerMove(event: PointerEvent) {
 /** Returns the tooltip for the operation or stabilization at a point, or else for the latest fault there. */
 function describePoint(x: number, y: number): string | undefined {
   const operation = findBarAt(bars.value, x, y)?.operation;
-  if (operation !== undefined) return `tick ${operation.from}: ${operation.text}: ${operation.result}`;
+  if (operation !== undefined) return `tick ${operation.from}: ${operation.text} ${operation.result}`;
   const [minTick, maxTick] = [tickAt(x - HOVER_TOLERANCE_PX), tickAt(x + HOVER_TOLERANCE_PX)];
   const isNear = ({ from, to }: TimeRange): boolean => maxTick >= from && minTick <= to;
   const stabilization = y > height.value / 2 ? stabilizations.value.find(isNear) : undefined;

@@ -1,10 +1,21 @@
 import type { OperationResult } from '../../../base/model/operation.ts';
 import type { CallEvents, RequestEvents, TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
-import { formatProgramBody } from '../../../sim/trace/format/name.ts';
-import { formatOperation, formatOutcome } from '../../../sim/trace/format/operation.ts';
+import { formatProgramBody, formatValue } from '../../../sim/trace/format/name.ts';
+import { formatOperation } from '../../../sim/trace/format/operation.ts';
 import { NO_EVENT } from './event-log.ts';
 import type { OperationBar } from './playback.ts';
+
+const NO_REPLY = 'gets no reply';
+const REASON_TEXTS: Readonly<Record<Extract<OperationResult, { reason: string }>['reason'], string>> = {
+  unavailable: 'fails as unavailable',
+  'not-found': 'finds no such key',
+  exists: 'finds that the key exists',
+  mismatch: 'finds another value than it expects',
+  'token-reused': 'finds its idempotency key used',
+  timeout: 'ends without a known result',
+  'partial-write': 'reaches too few replicas for a known result',
+};
 
 /** Returns a timeline bar for each store operation and each Maelstrom call, in request order. */
 export function listOperations(
@@ -38,9 +49,14 @@ function toOperationBar(
     client: request.client,
     key: request.operation.key,
     text: formatOperation(request.operation),
-    result: outcome === undefined ? 'no reply' : formatOutcome(outcome),
+    result: outcome === undefined ? NO_REPLY : describeOutcome(outcome),
     end: endEvent === undefined ? 'open' : classifyOutcome(outcome),
   };
+}
+
+function describeOutcome(outcome: OperationResult): string {
+  if (outcome.kind !== 'ok') return REASON_TEXTS[outcome.reason];
+  return outcome.value === null ? 'succeeds' : `succeeds with ${formatValue(outcome.value)}`;
 }
 
 /**
@@ -69,7 +85,7 @@ function toCallBar(
     client: called.event.client,
     key: undefined,
     text: formatProgramBody(called.event.text),
-    result: replyText === undefined ? 'no reply' : formatProgramBody(replyText),
+    result: replyText === undefined ? NO_REPLY : `gets ${formatProgramBody(replyText)}`,
     end: endEvent === undefined ? 'open' : status,
   };
 }

@@ -71,6 +71,7 @@ export interface OperationBar {
   readonly key: string | undefined;
   /** The operation, such as `read k`. */
   readonly text: string;
+  /** How it ends, as the predicate of a sentence: `finds no such key`. */
   readonly result: string;
   /**
    * `refused` is a definite rejection, such as a failed condition. `failed` means unavailable, timed out or
