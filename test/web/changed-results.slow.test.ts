@@ -1,6 +1,5 @@
 import test from 'ava';
 import fc from 'fast-check';
-import { formatOutcome } from '../../src/sim/trace/format/operation.ts';
 import { compareOperations, describeComparison } from '../../src/web/branches/changed-results.ts';
 import { slowDown } from '../../src/web/branches/fault-changes.ts';
 import { createRequestChange } from '../../src/web/branches/request-change.ts';
@@ -60,22 +59,22 @@ const describe = (before, after) =>
 
 test('a fork is described by an operation that no longer fails, and the number of other changed results', (t) => {
   t.is(
-    describe([bar(5, 'ok'), bar(9, 'failed')], [bar(5, 'ok', 'ok, 2'), bar(9, 'ok')]),
+    describe([bar(5, 'ok'), bar(9, 'failed')], [bar(5, 'ok', 'succeeds with 2'), bar(9, 'ok', 'succeeds')]),
     '“read k” at tick 9 now succeeds, and 1 more operation ends differently',
   );
   t.is(describe([bar(5, 'ok')], [bar(5, 'ok')]), '');
 });
 
 test('a changed result is told in words', (t) => {
-  for (const [outcome, text] of [
-    [{ kind: 'ok', value: 'new' }, "succeeds with 'new'"],
-    [{ kind: 'failed', reason: 'unavailable' }, 'fails as unavailable'],
-    [{ kind: 'failed', reason: 'not-found' }, 'finds no such key'],
-    [{ kind: 'unknown', reason: 'timeout' }, 'ends without a known result'],
+  const parent = playTestcase('read.conf', 1, []).playback;
+  for (const [change, text] of [
+    [{ at: 160, slow: 'n5', by: 10 }, /“read 0FsU9” at tick 275 now finds no such key/],
+    [{ at: 174, crash: ['n2', 'n5'] }, /“read 0FsU9” at tick 175 now fails as unavailable/],
+    [{ at: 160, operation: { update: '0FsU9', value: 'new' } }, /succeeds with 'new'/],
   ])
-    t.is(
-      describe([bar(5, 'ok')], [bar(5, outcome.kind, formatOutcome(outcome))]),
-      `“read k” at tick 5 now ${text}`,
+    t.regex(
+      describeComparison(compareOperations(parent, playTestcase('read.conf', 1, [change]).playback)),
+      text,
     );
 });
 
