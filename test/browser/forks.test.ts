@@ -41,6 +41,28 @@ inBrowser('a fork that moves the later crashes says so', async (t) => {
   await page.close();
 });
 
+inBrowser('a fork that cures a failure which no client sees says so', async (t) => {
+  const { page } = await open();
+  await page.getByRole('button', { name: 'Lessons' }).click();
+  await page.getByRole('button', { name: 'A resurrected delete' }).click();
+  await page.getByRole('button', { name: 'What if nothing had gone wrong?' }).click();
+  t.regex(await page.locator('h1', { hasText: 'as before' }).innerText(), /The failure is gone/);
+  await page.close();
+});
+
+inBrowser('a fork without operations tells of its members', async (t) => {
+  const { page } = await open();
+  await page.getByRole('button', { name: 'Lessons' }).click();
+  await page.getByRole('button', { name: /^Failure/ }).click();
+  await page.locator('[data-next]').waitFor();
+  await chooseInMenu(page, 300, 1, 'Crash');
+  t.regex(
+    await page.locator('h1', { hasText: 'n1 crashes' }).innerText(),
+    /at 300: .*went through 2 crashes/,
+  );
+  await page.close();
+});
+
 inBrowser('a fork cites no earlier failure, a long key is cut, and the seeds have an end', async (t) => {
   const { page, complaints } = await open();
   await chooseInMenu(page, 300, 7, 'Crash');

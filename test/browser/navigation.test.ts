@@ -166,6 +166,8 @@ inBothBrowsers(
     await click(page, '[data-run]');
     await shows(page, 'h1', 'the group went through 1 crash');
     t.is(await textOf(page, EDITOR), text.replaceAll('\n', ''));
+    await page.goBack();
+    await shows(page, '.scenario', 'stays with that run');
   },
 );
 

@@ -21,13 +21,18 @@ const { outcome, comparison, selectedFinding, findingsInOrder } = player;
 const movedFaults = computed(
   () => props.branch.parent && describeMovedFaults(props.branch.parent.playback, props.branch.playback),
 );
+const hasBrokenCheck = ({ findings }: Branch): boolean => findings.some(({ row }) => row !== undefined);
 /** What the current fork does to clients; undefined for the original run. */
 const forkEffect = computed(() => {
   const effect = comparison.value && describeComparison(comparison.value);
   if (effect !== '') return effect;
   const finding = selectedFinding.value;
+  if (props.branch.parent && hasBrokenCheck(props.branch.parent) && !hasBrokenCheck(props.branch))
+    return 'The failure is gone, although every operation ends as before';
   if (finding === undefined || finding.isLostKey || finding.to < props.branch.forkedAt)
-    return 'Every operation ends as before';
+    return props.branch.playback.operations.length > 0
+      ? 'Every operation ends as before'
+      : props.branch.survival;
   const remains = props.branch.parent?.findings.some(({ what }) => what === finding.what);
   return remains && !movedFaults.value ? `The failure remains. ${finding.what}` : finding.what;
 });

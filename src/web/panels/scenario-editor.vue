@@ -45,7 +45,7 @@ function discard() {
 
 async function run(text = '') {
   const editedKey = runKey.value;
-  const request = { ...player.request.value, file: addExtension('scenario', text), text };
+  const request = { ...player.request.value, file: addExtension('scenario', text), text, flags: undefined };
   mistake.value = undefined;
   if (await player.open({ ...request, seed: undefined, changes: [] })) {
     // The text moves to its own run, with its comments and with what was typed meanwhile.
@@ -65,6 +65,7 @@ async function run(text = '') {
       <p class="small muted">
         {{ drafts.has(runKey) ? 'Your text.' : 'The shown run as a testcase file.' }}
         Change it and run it here, or drop another file anywhere on this page.
+        <template v-if="drafts.size > 0 && !drafts.has(runKey)">What you typed for another run stays with that run.</template>
       </p>
       <CodeEditor
         class="file" :text="text" :marked-lines="mistake?.lines" data-scenario
