@@ -67,6 +67,25 @@ inBrowser('a change on the command line is shown beside the run of the testcase'
   await page.close();
 });
 
+inBrowser('with --loss, the bare address and another seed give the runs of the terminal', async (t) => {
+  const words = [join(testcases, 'read.conf'), '--loss', '0.3'];
+  const [process, line] = await play(t, ...words);
+  const { page, complaints } = await openAt(line.split('#')[0]);
+  for (const seed of ['1', '16']) {
+    const { stdout } = await follow([...words, '--seed', seed], temporaryFolder(t));
+    if (seed !== '1') await page.locator('[data-seed]').fill(seed);
+    await page.keyboard.press('Enter');
+    await page.locator('header', { hasText: /digest +(\w{16})/.exec(stdout)[1] }).waitFor();
+  }
+  t.regex(await page.locator('[data-headline]').innerText(), /^12 of 100 keys are LOST/);
+  t.deepEqual(complaints, []);
+  process.kill('SIGTERM');
+  await once(process, 'exit');
+  await page.getByRole('button', { name: '+1' }).click();
+  t.regex(await page.locator('[data-error]').innerText(), /run orrery play with --loss 0.3 --seed 17/);
+  await page.close();
+});
+
 test('an invalid change is refused', async (t) => {
   for (const change of ['crash n5', '{"crash":"n5"}', '[1]']) {
     const { status, stderr } = await follow(

@@ -8,6 +8,8 @@ export interface LinkedRun {
   readonly text: string;
   /** The file of an own node. */
   readonly protocol?: string | undefined;
+  /** Set if `text` is what these flags have made of the testcase under `seed`. */
+  readonly flags?: string;
   readonly seed: number;
   /** The digest of a saved run, which the player compares with its own. */
   readonly digest: string | undefined;
@@ -16,12 +18,14 @@ export interface LinkedRun {
 }
 
 /** Encodes a run as a URL fragment for the player. The parser is in src/web/link. */
-export function formatFragment({ file, text, protocol, seed, digest, changes = [] }: LinkedRun): string {
+export function formatFragment(run: LinkedRun): string {
+  const { file, text, protocol, flags, seed, digest, changes = [] } = run;
   const fields = new URLSearchParams({
     // The version of the link format.
     v: '1',
     file,
     ...(protocol !== undefined && { protocol }),
+    ...(flags !== undefined && { flags }),
     seed: `${seed}`,
     text: compress(text),
     ...(changes.length === 0 ? {} : { changes: compress(JSON.stringify(changes)) }),

@@ -1,6 +1,7 @@
 import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { basename, extname } from 'node:path';
+import { attempt } from '../../base/lib/attempt.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { readTestcaseText } from '../../base/os/read-text.ts';
 import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
@@ -9,16 +10,17 @@ import { formatScenario } from '../../runner/open/parse/format-scenario.ts';
 import { isScenarioFile } from '../../runner/open/parse/testcase.ts';
 import type { ScenarioChange } from '../../runner/report/recording/change.ts';
 import { PLAIN } from '../../runner/report/terminal/paint.ts';
-import { isVaried } from '../../runner/run/variation.ts';
+import { formatVariationFlags, isVaried } from '../../runner/run/variation.ts';
 import { SERVICES_PLACEHOLDER } from '../../sim/scenario/services.ts';
 import { serveFile } from '../../store/server/static-folder.ts';
 import { toRecording } from '../../tester/race/finding-scenario.ts';
 import { describeServicesRun } from '../../tester/services/report/describe-services-run.ts';
 import { type OpenedRun, openRun, type RunTarget } from '../open-run.ts';
 import { out, warn } from '../output.ts';
+import { parseSeed } from '../parse-number.ts';
 import { withFinding } from '../tester/race/with-finding.ts';
 import { formatFragment } from './link.ts';
-import { NO_CHANGES, RunRoutes } from './run-routes.ts';
+import { isForLoopback, NO_CHANGES, RunRoutes, reply } from './run-routes.ts';
 import { SessionRoute } from './session-route.ts';
 import { findOrBuildSite } from './site.ts';
 import { waitForStopSignal } from './stop-signals.ts';
@@ -46,7 +48,7 @@ export async function playInBrowser({
 }: PlayOptions): Promise<ExitStatus> {
   const run = target === undefined ? undefined : openRun(target, seed, warn, flags);
   const serveRun = (routes: RunRoutes | SessionRoute | undefined): Promise<ExitStatus> =>
-    serve(createRequestHandler(routes, findOrBuildSite()), choosePagePath(run, changes), port);
+    serve(createRequestHandler(run, changes, routes), choosePagePath(run, changes), port);
   if (run?.scenario.race === undefined)
     return serveRun(run && needsNodeJs(run) ? new RunRoutes(run, changes) : run && new SessionRoute(run));
   if (changes.length > 0) throw badUsage(NO_CHANGES);
@@ -79,17 +81,31 @@ async function serve(handler: RequestListener, pagePath: string, port: number): 
   return EXIT.ok;
 }
 
-/** Serves the routes that simulate the run, and the player's static files. */
+/** Serves the address of the run, the routes that simulate it, and the player's static files. */
 function createRequestHandler(
+  run: OpenedRun | undefined,
+  changes: readonly ScenarioChange[],
   routes: RunRoutes | SessionRoute | undefined,
-  siteFolder: string,
 ): RequestListener {
+  const siteFolder = findOrBuildSite();
   return (request, response) => {
+    const [path, query] = (request.url ?? '').split('?');
+    if (run !== undefined && path === '/served-run.json' && isForLoopback(request)) {
+      const seed = new URLSearchParams(query).get('seed');
+      const page = attempt(() =>
+        seed === null ? choosePagePath(run, changes) : choosePagePath(withSeed(run, parseSeed(seed)), []),
+      );
+      return reply(response, 200, 'application/json', JSON.stringify(page ?? null));
+    }
     if (routes?.handle(request, response)) return;
     void serveFile(siteFolder, request, response).then((isServed) => {
       if (!isServed) response.writeHead(404, { 'content-type': 'text/plain' }).end('not found\n');
     });
   };
+}
+
+function withSeed({ saved: _, ...run }: OpenedRun, seed: number): OpenedRun {
+  return { ...run, scenario: run.testcase.build(seed) };
 }
 
 function choosePagePath(run: OpenedRun | undefined, changes: readonly ScenarioChange[]): string {
@@ -107,12 +123,13 @@ function formatRunFragment(
   changes: readonly object[],
 ): string {
   const title = protocol === undefined ? name : `${name} with ${basename(protocol)}`;
-  // A link has no place for `--loss` and `--set`, nor for the checkers that an own node replaces in a scenario.
+  // The page cannot apply `--loss` and `--set`, nor replace the checkers of an own node in a scenario.
   const isAsWritten = !isVaried({ loss, set }) && (protocol === undefined || !isScenarioFile(file));
+  const flags = formatVariationFlags({ loss, set, protocol }).join(' ');
   return formatFragment({
     ...(isAsWritten
       ? { file: title + extname(file), text: readTestcaseText(file) }
-      : { file: `${title}.yaml`, text: formatScenario(scenario) }),
+      : { file: `${title}.yaml`, text: formatScenario(scenario), flags }),
     protocol,
     seed: scenario.seed,
     // Changes alter the digest, so there is nothing to compare.

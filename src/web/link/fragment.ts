@@ -29,9 +29,11 @@ export async function formatFragment({
   forks = [],
   digest,
   protocol,
+  flags,
 }: LinkedRun): Promise<string> {
   const fields = new URLSearchParams({ v: VERSION, file });
   if (protocol !== undefined) fields.set('protocol', protocol);
+  if (flags !== undefined) fields.set('flags', flags);
   if (seed !== undefined) fields.set('seed', `${seed}`);
   fields.set('text', await compressText(text));
   if (changes.length > 0) fields.set('changes', await compressText(JSON.stringify(changes)));
@@ -55,10 +57,11 @@ export async function parseFragment(fragment: string): Promise<LinkedRun | undef
   const digest = fields.get('digest') ?? undefined;
   if (digest !== undefined && !/^[0-9a-f]{16}$/.test(digest))
     throw new InvalidInput('the digest of this link is damaged');
-  const protocol = fields.get('protocol');
+  const [protocol, flags] = [fields.get('protocol'), fields.get('flags')];
   return {
     file,
     ...(protocol !== null && { protocol }),
+    ...(flags !== null && { flags }),
     text: await decompress(fields.get('text') ?? ''),
     seed: parseSeed(fields.get('seed')),
     changes: await parseList(fields.get('changes'), isScenarioChange),

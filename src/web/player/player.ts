@@ -179,12 +179,13 @@ export class Player {
     const previous = this.branches.value;
     const reusable = isSameTestcase(request, this.request.value) ? previous : [];
     const branches: Branch[] = [];
-    const { file, text, protocol, seed } = request;
+    const { file, text, protocol, flags, seed } = request;
     // Forks get the seed that the original run has used.
     const toRequest = (changes: readonly ScenarioChange[]): RunRequest => ({
       file,
       text,
       protocol,
+      flags,
       seed: branches[0]?.playback.outcome.seed ?? seed,
       changes,
     });

@@ -7,6 +7,7 @@ import BrandMark from '../controls/brand-mark.vue';
 import { isTyping } from '../controls/is-typing.ts';
 import ThemeButton from '../controls/theme-button.vue';
 import { useWindowEvent } from '../controls/use-window-event.ts';
+import { withSeed } from '../link/served-run.ts';
 import { usePlayer } from '../player/player.ts';
 import LegibleText from '../style/legible-text.vue';
 import RunVerdict from './run-verdict.vue';
@@ -37,7 +38,11 @@ function changeSeed(event: Event) {
 function runSeed(seed: number) {
   const request = player.request.value;
   if (seed > MAX_SEED) player.error.value = new Error(`${MAX_SEED} is the largest seed; enter a smaller one`);
-  else if (request !== undefined) void player.open({ ...request, seed });
+  else if (request !== undefined)
+    withSeed(request, seed).then(
+      (seeded) => player.open(seeded),
+      (error: Error) => (player.error.value = error),
+    );
 }
 
 /** Opens the search on `/`, unless the user is typing in a field or a dialog is open. */

@@ -14,6 +14,8 @@ export interface RunRequest {
   readonly text: string;
   /** The file of an own node, which `orrery play` serves. */
   readonly protocol?: string | undefined;
+  /** Set if `text` is what these flags of `play` have made of a testcase, with the keys and faults of one seed. */
+  readonly flags?: string | undefined;
   /** Overrides the testcase's seed, if set. */
   readonly seed: number | undefined;
   /** Faults to add or remove. An added fault uses the syntax of `faults` in a scenario file. */
