@@ -71,13 +71,20 @@ export function maskStart(text: string, length: number): string {
 
 /** Returns a copy of plain data with its strings masked. Use it before they are escaped, wrapped or compressed. */
 export function maskSecrets<Data>(data: Data): Data {
-  if (masker === undefined) return data;
+  return masker === undefined ? data : mapTexts(data, memoize(maskColoured));
+}
+
+/** Traces and reports repeat most of their strings. A result serves one text only, since secrets may be added. */
+function memoize(mask: (text: string) => string): (text: string) => string {
   const known = new Map<string, string>();
-  return mapTexts(data, (text) => {
-    const masked = known.get(text) ?? maskColoured(text);
-    known.set(text, masked);
+  return (text) => {
+    let masked = known.get(text);
+    if (masked === undefined) {
+      masked = mask(text);
+      known.set(text, masked);
+    }
     return masked;
-  });
+  };
 }
 
 /** The colours stay unless one divides a secret. */
@@ -90,9 +97,15 @@ function maskColoured(text: string): string {
 export function maskOutput(text: string): string {
   if (masker === undefined) return text;
   const isJson = (part: string): boolean => /^[[{]/.test(part) && tryParseJson(part) !== undefined;
-  if (!isJson(text) && !text.trimEnd().split('\n').every(isJson)) return maskText(text);
-  return mapJsonStrings(text, (value, field) =>
-    value !== '' && SECRET_FIELD.test(field) ? MASK : maskText(removeTerminalCodes(value)),
+  return isJson(text) || text.trimEnd().split('\n').every(isJson) ? maskJson(text) : maskText(text);
+}
+
+/** Masks valid JSON, or whole lines of it. */
+export function maskJson(json: string): string {
+  if (masker === undefined) return json;
+  const mask = memoize((value) => maskText(removeTerminalCodes(value)));
+  return mapJsonStrings(json, (value, field) =>
+    value !== '' && SECRET_FIELD.test(field) ? MASK : mask(value),
   );
 }
 
@@ -115,10 +128,14 @@ export function createHistoryMask(): (lines: string) => string {
 function mapJsonStrings(json: string, change: (value: string, field: string) => string): string {
   let field = { name: '', end: 0 };
   return json.replace(JSON_STRING, (literal, colon: string | undefined, at: number) => {
-    if (colon === undefined)
-      return JSON.stringify(change(JSON.parse(literal), at === field.end ? field.name : ''));
-    field = { name: literal.slice(1, -colon.length - 1), end: at + literal.length };
-    return literal;
+    if (colon !== undefined) {
+      field = { name: literal.slice(1, -colon.length - 1), end: at + literal.length };
+      return literal;
+    }
+    const hasEscapes = literal.includes('\\');
+    const value: string = hasEscapes ? JSON.parse(literal) : literal.slice(1, -1);
+    const changed = change(value, at === field.end ? field.name : '');
+    return changed === value && !hasEscapes ? literal : JSON.stringify(changed);
   });
 }
 
