@@ -35,7 +35,7 @@ export function createIncidentRun({
   const hostCount = flights.reduce((max, { node }) => Math.max(max, node), 0);
   const scenario: Scenario = {
     title,
-    why: '',
+    why: 'What the nodes recorded around this fault. One tick is one millisecond.',
     source: '',
     grading: undefined,
     seed: 0,

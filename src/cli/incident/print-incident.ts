@@ -1,4 +1,3 @@
-import { joinWithAnd } from '../../base/lib/words.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { badInput } from '../../base/os/user-error.ts';
 import { formatRecordedRun } from '../../runner/report/recording/recorded-run.ts';
@@ -7,6 +6,7 @@ import { OTHER_RELEASE_REMARK } from '../../store/torture/replayed-incarnation.t
 import { withLiveBundle } from '../live/live-bundle.ts';
 import { out } from '../output.ts';
 import { createIncidentRun } from './describe-incident.ts';
+import { trimIncident } from './trim-incident.ts';
 
 /** The most events the player can draw. A busy cluster produces this many in seconds. */
 const MAX_EVENTS = 600_000;
@@ -19,28 +19,25 @@ const MICROS_PER_MS = 1_000;
  * @throws UserError if no node recorded that window
  */
 export async function printIncident(flightPath: string, incident: Incident): Promise<ExitStatus> {
-  const { node, faults } = incident;
   const startMicros = incident.from * MICROS_PER_MS;
   const endMicros = incident.until * MICROS_PER_MS;
   const allFlights = await withLiveBundle(async (live) =>
     live.readFlights(flightPath, { from: startMicros, until: endMicros, maxEvents: MAX_EVENTS }),
   );
-  const flights = allFlights.filter(
-    ({ startedAt, endedAt }) => startedAt <= endMicros && endedAt >= startMicros,
-  );
+  const maxEventsPerRecord = Math.ceil(MAX_EVENTS / allFlights.length);
+  const { flights, faults, remarks } = trimIncident(incident, allFlights, maxEventsPerRecord);
   if (flights.length === 0)
     throw badInput(
       `${flightPath}: no node has a record of this period; recording stops at the size set by --flight-megabytes, and only a node's last two starts are kept`,
     );
-  const missingNodes = [...new Set(faults.map((fault) => fault.node_id))].filter((id) =>
-    flights.every(({ node: recordedNode }) => recordedNode !== id),
-  );
-  const remarks: string[] =
-    missingNodes.length === 0
-      ? []
-      : [`${joinWithAnd(missingNodes.map((id) => `n${id}`))} left no record of this time`];
   if (flights.some(({ ofOtherRelease }) => ofOtherRelease)) remarks.push(OTHER_RELEASE_REMARK);
-  const run = createIncidentRun({ title: `Fault of n${node}`, startMicros, flights, faults, remarks });
+  const run = createIncidentRun({
+    title: `Fault of n${incident.node}`,
+    startMicros,
+    flights,
+    faults,
+    remarks,
+  });
   out.line(formatRecordedRun(run));
   return EXIT.ok;
 }

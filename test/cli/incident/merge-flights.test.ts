@@ -72,6 +72,12 @@ test('a process that ended and was started again is down in between', (t) => {
   ]);
 });
 
+test('a node that was replaced does not start again', (t) => {
+  const fault = { node_id: 2, kind: 'ended', since: FROM / 1_000 + 10, until: FROM / 1_000 + 50 } as const;
+  const events = mergeFlights([flight(ONE, []), flight(TWO, [])], [fault], FROM);
+  t.deepEqual(events.map(nameOf), [...SET_UP, '10 host-crashed n2']);
+});
+
 test('a pause that continues has no end, and a pause before the incident is omitted', (t) => {
   const paused = { node_id: 1, kind: 'paused', since: FROM / 1_000 + 10, until: null } as const;
   const earlier = { node_id: 2, kind: 'paused', since: 10, until: 20 } as const;

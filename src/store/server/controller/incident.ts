@@ -5,6 +5,8 @@ import type { NodeFault } from './fault-log.ts';
 /** The time window around one node's fault, which the dashboard can replay. Times are Unix milliseconds. */
 export interface Incident {
   readonly node: number;
+  /** The start of the fault. */
+  readonly since: number;
   readonly from: number;
   readonly until: number;
   /** The faults of all nodes that overlap the window. A silent node is replayed as paused. */
@@ -30,9 +32,10 @@ export function findIncident(faults: readonly NodeFault[], query: string, now: n
       'the controller remembers faults for an hour, and only while it runs; /cluster/events lists them',
     );
   const from = faultStart - BEFORE_FAULT_MS;
-  const until = Math.min(fault.until ?? now, faultStart + MAX_FAULT_MS) + AFTER_FAULT_MS;
+  const until = Math.min(now, Math.min(fault.until ?? now, faultStart + MAX_FAULT_MS) + AFTER_FAULT_MS);
   return {
     node,
+    since: faultStart,
     from,
     until,
     faults: faults

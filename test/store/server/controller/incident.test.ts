@@ -9,6 +9,7 @@ test('an incident has the faults of its time, and of a long fault the beginning'
   const faults = [fault(1, 500_000, null), fault(2, 101_000, 102_000), fault(3, 100_000, null)];
   t.deepEqual(findIncident(faults, 'node=3&since=100000', 600_000), {
     node: 3,
+    since: 100_000,
     from: 90_000,
     until: 125_000,
     faults: faults.slice(1),
