@@ -209,3 +209,37 @@ inBrowser('a node that is lost for good is reported while it owns keys, and can 
     await forgetful.stop();
   }
 });
+
+inBrowser('a loss of keys in memory is announced and stays on the page, and its fault ends', async (t) => {
+  t.timeout(2 * PATIENCE.timeout);
+  const forgetful = await TestCluster.start(2, ['--storage', 'memory', '--replicas', '1']);
+  t.teardown(() => forgetful.stop());
+  for (let key = 0; key < 30; key += 1)
+    await send('PUT', `${forgetful.controller}/kv/k${key}`, '{"value":1}');
+  const { page } = await openAt(`${forgetful.controller}/`);
+  const headline = (hasText: RegExp) => page.locator('[data-safety]', { hasText }).waitFor(PATIENCE);
+  await headline(/^All 30 keys are safe$/);
+  await page.getByRole('button', { name: 'Kill n2' }).click();
+  await page.locator('[data-confirm-dialog]', { hasText: 'the last copy' }).waitFor();
+  await page.locator('[data-confirm-button]').click();
+  await page.locator('[data-fault="2"] td:last-child', { hasText: /^\d+$/ }).waitFor(PATIENCE);
+  await page.reload();
+  await headline(/^Keys may have been lost\. The \d+ keys stored now are readable$/);
+  await forgetful.kill([1, 2]);
+  await headline(/^Keys were lost\. There are no keys under \/kv$/);
+  t.regex(await page.locator('[data-outlook]').innerText(), /began again empty/);
+  t.regex(forgetful.output, /n2 is up as node 3/);
+  await page.close();
+});
+
+inBrowser("a node's warning is on its card", async (t) => {
+  t.timeout(PATIENCE.timeout);
+  const full = await TestCluster.start(1, ['--max-memory', '2000000']);
+  t.teardown(() => full.stop());
+  const body = JSON.stringify({ value: 'x'.repeat(200_000) });
+  for (let key = 0; key < 12; key += 1) await send('PUT', `${full.controller}/kv/k${key}`, body);
+  const { page } = await openAt(`${full.controller}/`);
+  await cards(page).filter({ hasText: 'writes that add data are refused' }).waitFor(PATIENCE);
+  t.regex(await page.locator('[data-outlook]').innerText(), /n1 has a warning/);
+  await page.close();
+});

@@ -319,13 +319,25 @@ inBrowser('a key that changes the direction of text scrambles no sentence', asyn
 
 inBrowser('a cluster with a token shows nothing before it is entered', async (t) => {
   t.timeout(PATIENCE.timeout);
-  const guarded = await TestCluster.start(1, ['--token', 'opens', '--storage', 'memory']);
+  const guarded = await TestCluster.start(1, [
+    '--token',
+    'opens',
+    '--read-token',
+    'reads',
+    '--storage',
+    'memory',
+  ]);
   try {
     const { page } = await openAt(`${guarded.controller}/`);
-    await page.locator('[data-token]').fill('opens');
+    await page.locator('[data-token]').fill('reads');
     t.is(await cards(page).count(), 0);
     await page.locator('[data-token]').press('Enter');
     await green(page, 1);
+    // A change that is refused brings the field back.
+    await page.locator('[data-action="random"]').click();
+    await page.getByText('0 were written; the others were refused').waitFor();
+    await page.locator('[data-token]').fill('opens');
+    await page.locator('[data-token]').press('Enter');
     await put(page, 'k', '1');
     await page.locator('[data-holders]', { hasText: '1 of 1 nodes' }).waitFor(PATIENCE);
     await page.close();

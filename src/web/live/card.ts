@@ -13,6 +13,8 @@ export interface NodeCard {
   readonly nodeState: 'up' | 'paused' | 'silent' | 'gone' | 'recovering' | 'starting';
   /** The node's role in the ring; undefined if it has none. It is `leaving` from the request to remove it. */
   readonly ringRole: 'owner' | 'joining' | 'leaving' | undefined;
+  /** Whether the ring is known and lacks the node: it has been evicted, or has not joined yet. */
+  readonly isOutsideRing: boolean;
   /** The nodes without which it cannot finish joining or leaving. */
   readonly waitsFor: readonly number[];
   /** The fraction of the ring that the node owns, from 0 to 1. */
@@ -49,6 +51,7 @@ export function createCards({ update: { nodes, ring }, statuses }: ClusterState)
       ringRole,
       node: id ?? undefined,
       pid: pid ?? undefined,
+      isOutsideRing: id !== null && ring !== null && member === undefined,
       waitsFor: ringRole === 'joining' || ringRole === 'leaving' ? awaited : [],
       share: member?.share,
       unreadyReason: reportedStatus && explainUnready(reportedStatus, nodes),

@@ -95,7 +95,9 @@ export class ClusterWatch {
   #apply(events: ReadonlyMap<string, unknown>, connectedAt: number): void {
     const { nodes } = events.get('node_update') as NodeUpdate;
     const statuses = new Map(
-      nodes.flatMap(({ address, status }) => (status === null ? [] : [[address, status] as const])),
+      nodes.flatMap(({ address, status, warning }) =>
+        status === null ? [] : [[address, { ...status, warning }] as const],
+      ),
     );
     this.state.value = { update: events.get('cluster_update') as ClusterUpdate, statuses };
     this.faults.value = trackFaults(this.faults.value, Date.now() / 1_000, this.state.value, connectedAt);

@@ -1,3 +1,4 @@
+import { ref } from 'vue';
 import { tryParseJson } from '../../base/lib/json.ts';
 import { majorityOf } from '../../base/lib/numbers.ts';
 import { parseTypedValue } from '../../base/lib/typed-value.ts';
@@ -14,6 +15,8 @@ export interface ControllerResponse {
 export class ControllerClient {
   /** The bearer token entered by the user, or ''. It is kept only in memory. */
   token = '';
+  /** Whether a change was refused because the token only allows reading. */
+  readonly isReadOnly = ref(false);
 
   /** Sends a request. Never rejects: a network error yields status 0. */
   async request(
@@ -25,6 +28,7 @@ export class ControllerClient {
     try {
       const init = { method, headers, ...(body === undefined ? {} : { body }) };
       const response = await this.#fetch(path, init);
+      if (response.status === 403) this.isReadOnly.value = true;
       return { status: response.status, text: await response.text(), headers: response.headers };
     } catch {
       return { status: 0, text: '' };
@@ -75,6 +79,16 @@ export function describeFailure({ status, text }: ControllerResponse): string {
   if (status === 0) return 'the controller does not answer; what was asked may have happened';
   const { detail } = (tryParseJson(text) ?? {}) as { readonly detail?: unknown };
   return typeof detail === 'string' ? detail : `status ${status}`;
+}
+
+/** Returns a clause about the writes of a batch that did not succeed, or '' if there are none. */
+export function describeFailures(failures: readonly ControllerResponse[]): string {
+  const [first] = failures;
+  if (first === undefined) return '';
+  const isRefused = ({ status }: ControllerResponse) => (status >= 400 && status < 500) || status === 507;
+  return failures.every(isRefused)
+    ? `; the others were refused: ${describeFailure(first)}`
+    : '; the others failed, or may still take effect';
 }
 
 /**

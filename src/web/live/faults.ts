@@ -13,7 +13,7 @@ export interface Fault {
   readonly isObserved: boolean;
   /** When all other nodes had suspected or removed the node; undefined if that has not happened. */
   readonly detectedAt: number | undefined;
-  /** When the node was back. */
+  /** When the node was back, replaced or removed. */
   readonly resumedAt: number | undefined;
   /** When all nodes were up again and on the same ring, with no suspicions or pending hints. */
   readonly recoveredAt: number | undefined;

@@ -13,7 +13,13 @@ import { makeLegible } from '../style/legible.ts';
 import LegibleText from '../style/legible-text.vue';
 import { hasCapacity, type NodeCard } from './card.ts';
 import type { ControllerClient, ControllerResponse } from './controller-client.ts';
-import { describeKeyFailure, encodeKey, formatValueBody, isAddressable } from './controller-client.ts';
+import {
+  describeFailures,
+  describeKeyFailure,
+  encodeKey,
+  formatValueBody,
+  isAddressable,
+} from './controller-client.ts';
 import { formatKeyName } from './key-name.ts';
 import { compareVersions } from './known-records.ts';
 
@@ -223,8 +229,8 @@ function putRandomKeys(): void {
     }),
   );
   void runWithStatus('PUT', `${RANDOM_KEY_COUNT} random keys`, Promise.all(requests), (responses) => {
-    const count = responses.filter(isSuccess).length;
-    return `${count} were written${count < RANDOM_KEY_COUNT ? '; the others failed, or may still take effect' : ''}`;
+    const failures = responses.filter((response) => !isSuccess(response));
+    return `${RANDOM_KEY_COUNT - failures.length} were written${describeFailures(failures)}`;
   });
 }
 </script>

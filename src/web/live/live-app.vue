@@ -23,7 +23,7 @@ import LiveRing from './live-ring.vue';
 import { LoadSampler } from './load-sampler.ts';
 import LockList from './lock-list.vue';
 import LostNodes from './lost-nodes.vue';
-import { countSpareReplicas, summarizeCluster } from './summarize-cluster.ts';
+import { countSpareReplicas, describeKill, summarizeCluster } from './summarize-cluster.ts';
 import { useIncident } from './use-incident.ts';
 
 const IncidentPlayer = defineAsyncComponent(() => import('./incident-player.vue'));
@@ -81,6 +81,7 @@ function refreshEverySecond() {
 
 function useToken() {
   controller.token = token.value.trim();
+  controller.isReadOnly.value = false;
   clusterWatch.reconnect();
 }
 
@@ -160,10 +161,11 @@ function confirmRemoveLost(node: number) {
 /** Pauses or continues a node's process at once, or kills it after confirmation. */
 function handleSignal(action: 'pause' | 'continue' | 'kill', node: number) {
   if (action !== 'kill') return void sendSignal(action, node);
+  if (state.value === undefined) return;
   confirmDialog.value?.open(
     {
       title: `Kill the process of n${node}?`,
-      text: 'It ends at once, and is started again. What it has written to files stays, even without a sync; a node that keeps its data in memory comes back empty. The other replicas stay as they are.',
+      text: describeKill(state.value, node),
       action: `Kill n${node}`,
     },
     () => void sendSignal(action, node),
@@ -188,13 +190,13 @@ function handleSignal(action: 'pause' | 'continue' | 'kill', node: number) {
       <p v-if="connectionProblem === 'unreachable'" role="alert" class="panel alert">
         The controller does not reply, so the state of the cluster is not known. The command <code>cluster</code> starts one.
       </p>
-      <form v-else-if="connectionProblem !== undefined" class="panel alert" @submit.prevent="useToken">
-        <label>This cluster requires its access token
+      <form v-else-if="connectionProblem !== undefined || controller.isReadOnly.value" class="panel alert" @submit.prevent="useToken">
+        <label>{{ connectionProblem ? 'This cluster requires its access token' : 'Changes require the token that allows writing' }}
           <input v-model="token" type="password" pattern="[ -~]*" autocomplete="off" data-token /></label> <button
           type="submit">Use it</button>
         <p v-if="connectionProblem === 'wrong-token'" role="alert">The cluster does not accept that token.</p>
       </form>
-      <template v-else>
+      <template v-if="connectionProblem === undefined">
         <div role="status">
           <h1 :class="summary?.state" data-safety>{{ summary?.headline ?? 'Looking for the cluster …' }}</h1>
           <p class="outlook" data-outlook>{{ summary?.outlook }}</p>

@@ -93,10 +93,12 @@ function describeProblems(card: NodeCard): string {
   const waiting = waitsFor.length === 0 ? '' : `, waits for ${formatNodeList(waitsFor)}`;
   return [
     ...(ringRole === undefined || ringRole === 'owner' ? [] : [`${ringRole}${waiting}`]),
+    ...(card.isOutsideRing ? ['not in the ring'] : []),
+    ...(card.reportedStatus?.warning === undefined ? [] : [card.reportedStatus.warning]),
     ...(unreadyReason === undefined ? [] : [`not ready: ${unreadyReason}`]),
     ...(suspectedBy.length === 0 ? [] : [`suspected by ${suspectedBy.map((id) => `n${id}`).join(', ')}`]),
     ...(isBehind ? ['sees an older ring'] : []),
-    ...(nodeState === 'up' && startCount > 1 ? [`started ${startCount} times`] : []),
+    ...(nodeState === 'up' && startCount > 1 ? [`process started ${startCount} times`] : []),
   ].join('; ');
 }
 

@@ -4,11 +4,12 @@
  * No key is listed. Each node counts its values by range (the arcs of the ring that have the same replicas), with a
  * digest of their versions. A range can be read while a majority of its replicas is up. Its keys have all their
  * replicas if all digests are equal. Its count is exact if a majority agrees, since that has each acknowledged write.
+ * Counts cannot show keys that are gone, so a loss comes from the controller, and precedes every other claim.
  */
 import { majorityOf } from '../../base/lib/numbers.ts';
 import { formatCount, joinWithAnd } from '../../base/lib/words.ts';
 import { createCards, findLostOwners, formatNodeList, hasCapacity, type NodeCard } from './card.ts';
-import type { ClusterState, RangeCount, RingInfo } from './updates.ts';
+import type { ClusterState, ClusterUpdate, RangeCount, RingInfo } from './updates.ts';
 
 export interface ClusterSummary {
   readonly header: string;
@@ -24,6 +25,58 @@ export function countSpareReplicas(replicaCount: number): number {
 }
 
 export function summarizeCluster(cluster: ClusterState): ClusterSummary {
+  const { header, headline, outlook, state } = summarizePresent(cluster);
+  const { losses } = cluster.update;
+  const warned = [...cluster.statuses.values()].flatMap(({ node_id: id, warning }) => (warning ? id : []));
+  const warnings = describeNodes(warned, 'has a warning on its card.', 'have warnings on their cards.');
+  const loss = losses.some(({ node_id: id }) => id === null) ? 'Keys were lost' : 'Keys may have been lost';
+  return {
+    header,
+    headline: losses.length === 0 ? headline : `${loss}. ${headline}`,
+    outlook: [...describeLosses(losses), outlook, ...warnings].filter(Boolean).join(' '),
+    state: losses.length === 0 || state === 'unreadable' ? state : 'degraded',
+  };
+}
+
+function describeLosses(losses: ClusterUpdate['losses']): readonly string[] {
+  const formatTime = (at = 0) => new Date(at).toTimeString().slice(0, 'hh:mm:ss'.length);
+  const total = losses.find(({ node_id: id }) => id === null);
+  const forced = losses.flatMap(({ node_id: id }) => id ?? []);
+  return [
+    ...(total ? [`At ${formatTime(total.at)} all nodes had died, and the cluster began again empty.`] : []),
+    ...describeNodes(forced, 'was', 'were').map(
+      (subject) =>
+        `By ${formatTime(losses.at(-1)?.at)}, ${subject} forced out of the ring: writes without another copy are gone.`,
+    ),
+  ];
+}
+
+/** Says what killing a node's process does to the keys. */
+export function describeKill(cluster: ClusterState, node: number): string {
+  const { in_memory: isInMemory, ring, replica_count: wanted } = cluster.update;
+  if (!isInMemory)
+    return 'It ends at once, and is started again. What it has written to files stays, even without a sync.';
+  const others = findLostNodes(cluster).filter((id) => id !== node);
+  const ownerCount = ring?.members.filter(({ state }) => state !== 'joining').length ?? 1;
+  const already = describeNodes(others, 'is lost already.', 'are lost already.');
+  return [
+    `n${node} keeps its data in memory, so its copies are lost, and an empty node takes its place.`,
+    ...(others.length < countSpareReplicas(Math.min(wanted, ownerCount))
+      ? []
+      : [...already, 'This may destroy the last copy of some keys, and they cannot be restored.']),
+  ].join(' ');
+}
+
+/** Returns the members of the ring that will not return. Without a disk, that is known as soon as a process exits. */
+function findLostNodes(cluster: ClusterState): readonly number[] {
+  const { in_memory: isInMemory, ring, faults } = cluster.update;
+  const exited = faults.flatMap(({ node_id: id, kind }) => (isInMemory && kind === 'ended' ? id : []));
+  const members = exited.filter((node) => ring?.members.some(({ node_id: id }) => id === node));
+  return [...new Set([...members, ...findLostOwners(cluster).map(({ node }) => node)])];
+}
+
+/** Summarizes the keys that the nodes hold now. */
+function summarizePresent(cluster: ClusterState): ClusterSummary {
   const { ring, replica_count: wanted } = cluster.update;
   const cards = createCards(cluster);
   const upCount = cards.filter(({ nodeState }) => nodeState === 'up').length;
@@ -44,9 +97,11 @@ function surveyCluster(cluster: ClusterState, ring: RingInfo, cards: readonly No
   const listMembers = (excluded?: string) =>
     ring.members.filter(({ state }) => state !== excluded).map(({ node_id: id }) => id);
   const [owners, nextOwners] = [listMembers('joining'), listMembers('leaving')];
-  const lost = findLostOwners(cluster).map(({ node }) => node);
+  const lost = findLostNodes(cluster);
   const listCards = (matches: (card: NodeCard) => boolean) =>
-    cards.flatMap((card) => (card.node !== undefined && matches(card) ? card.node : []));
+    cards.flatMap((card) =>
+      card.node !== undefined && !lost.includes(card.node) && matches(card) ? card.node : [],
+    );
   const recovering = listCards(({ nodeState }) => nodeState === 'recovering');
   const silent = listCards(({ nodeState }) => nodeState !== 'up' && nodeState !== 'recovering');
   const absent = [...lost, ...recovering, ...silent];
@@ -65,6 +120,7 @@ function surveyCluster(cluster: ClusterState, ring: RingInfo, cards: readonly No
     silent,
     replicaCount,
     isCache,
+    hasLoss: cluster.update.losses.length > 0,
     hasReadCache: cards.some(({ reportedStatus }) => reportedStatus?.cache !== undefined),
     isChanging: ring.pending !== null,
     /** During a change of the ring, a request needs a majority in both rings. */
@@ -162,29 +218,32 @@ function judgeKeys(survey: Survey, wanted: number): Pick<ClusterSummary, 'headli
   const state = problems.length > 0 ? 'degraded' : 'unknown';
   if (survey.isCache)
     return { headline: `The cache holds ${isExact ? '' : 'about '}${total}${though}`, state };
-  const subject = describeAllKeys(sumKeys(ranges), isExact);
+  const subject = describeAllKeys(sumKeys(ranges), isExact, survey);
   if (subject === undefined) return { headline: `There are no keys under /kv${though}`, state };
-  return though === ''
+  return though === '' && !survey.hasLoss
     ? { headline: `${subject} safe`, state: 'safe' }
     : { headline: `${subject} readable${though}`, state };
 }
 
 /** Returns undefined if there are none. */
-function describeAllKeys(count: number, isExact: boolean): string | undefined {
+function describeAllKeys(count: number, isExact: boolean, { hasLoss }: Survey): string | undefined {
   if (!isExact) return `About ${formatKeyCount(count)} ${count === 1 ? 'is' : 'are'}`;
   if (count === 0) return undefined;
+  if (hasLoss) return `The ${formatKeyCount(count)} stored now ${count === 1 ? 'is' : 'are'}`;
   return count === 1 ? 'The only key is' : `All ${formatKeyCount(count)} are`;
 }
 
 /** Says whether data may be lost, and when it is readable again. */
-function describeOutlook({ lost, silent, recovering, isCache, mayLackMajority, ranges }: Survey): string {
+function describeOutlook(survey: Survey): string {
+  const { lost, silent, recovering, isCache, hasLoss, mayLackMajority, ranges } = survey;
   const awaited = describeNodes([...silent, ...recovering], 'is back', 'are back');
   if (lost.length > 0) return `Writes that only ${formatNodeList(lost)} had may be lost.`;
   if (isCache)
     return 'A full node evicts its least recently used keys. A key that one replica has evicted soon gives 404.';
+  const noLoss = `Nothing ${hasLoss ? 'else ' : ''}is known to be lost.`;
   if (mayLackMajority)
-    return `Nothing is known to be lost. What cannot be read now is readable again when ${awaited}.`;
-  if (awaited.length > 0) return 'Nothing is known to be lost.';
+    return `${noLoss} What ${hasLoss ? 'is stored' : 'cannot be read now'} is readable again when ${awaited}.`;
+  if (awaited.length > 0) return noLoss;
   return ranges.every(({ isUnanimous }) => isUnanimous)
     ? ''
     : 'Replicas differ during writes, and until a node has caught up.';

@@ -15,6 +15,10 @@ export interface ClusterUpdate {
   readonly ring: RingInfo | null;
   /** The faults of the last hour, newest first. */
   readonly faults: readonly NodeFault[];
+  /** The nodes that were forced out of the ring, oldest first. `node_id` is null if all keys were lost. */
+  readonly losses: readonly { readonly node_id: number | null; readonly at: number }[];
+  /** Whether the nodes have no disk, so that a node ends with its process. */
+  readonly in_memory: boolean;
   /** Whether the nodes write flight records, which replaying a fault needs. */
   readonly replays_faults: boolean;
 }
@@ -25,7 +29,7 @@ export interface NodeFault {
   /** A `silent` process runs but does not reply. `ended` means that it exited. */
   readonly kind: 'paused' | 'silent' | 'ended';
   readonly since: number;
-  /** null while the fault is ongoing. */
+  /** null until the node is back, or has been replaced or removed. */
   readonly until: number | null;
 }
 
@@ -56,7 +60,11 @@ export interface RingInfo {
 /** The `node_update` event: the status that each node reports about itself. */
 export interface NodeUpdate {
   /** `status` is null if the node has not answered. */
-  readonly nodes: readonly { readonly address: string; readonly status: NodeStatus | null }[];
+  readonly nodes: readonly {
+    readonly address: string;
+    readonly status: NodeStatus | null;
+    readonly warning?: string;
+  }[];
 }
 
 /** The values that a node holds in the arcs of the ring that have these replicas. */
@@ -73,6 +81,8 @@ export interface NodeStatus {
   readonly status: 'ready' | 'not_ready';
   /** Why it is not ready. */
   readonly detail?: string;
+  /** What needs attention. It comes from the node's `/ready`. */
+  readonly warning?: string | undefined;
   readonly recovering?: boolean;
   /** The number of stored records, including tombstones. */
   readonly keys: number;

@@ -72,3 +72,11 @@ test('an owner without a process is lost, unless it runs elsewhere, or a startin
   t.deepEqual(findLost(4, [2]), []);
   t.deepEqual(findLost(null), []);
 });
+
+test('a node is outside the ring only if a ring is known that lacks it', (t) => {
+  const update = processes(['online'], ['paused']);
+  const findOutside = (ring: typeof update.ring) =>
+    createCards({ update: { ...update, ring }, statuses: new Map() }).map((card) => card.isOutsideRing);
+  t.deepEqual(findOutside(processes(['online']).ring), [false, true]);
+  t.deepEqual(findOutside(null), [false, false]);
+});

@@ -20,6 +20,8 @@ export function processes(
       members: ids.map((id) => ({ node_id: id, state: 'owner' as const, share: 1 / ids.length })),
     },
     faults: [],
+    losses: [],
+    in_memory: false,
     replays_faults: false,
   };
 }

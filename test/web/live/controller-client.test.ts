@@ -1,6 +1,10 @@
 import test from 'ava';
 import { createCards } from '../../../src/web/live/card.ts';
-import { describeKeyFailure, formatValueBody } from '../../../src/web/live/controller-client.ts';
+import {
+  describeFailures,
+  describeKeyFailure,
+  formatValueBody,
+} from '../../../src/web/live/controller-client.ts';
 import { processes, self } from './cluster-state.ts';
 
 test('valid JSON is sent exactly as entered, and anything else as a text, like a number that would change', (t) => {
@@ -24,4 +28,12 @@ test('a failed request names the missing replicas only if they are why it failed
   t.regex(describeKeyFailure(answer('unknown'), [1, 2, 3], hurt), /it may still take effect/);
   t.is(describeKeyFailure(answer('failed'), [4, 1, 2], hurt), 'any cause');
   t.is(describeKeyFailure(answer('failed'), [], hurt), 'any cause');
+});
+
+test('writes are called refused only if none of them may still take effect', (t) => {
+  const describe = (...statuses: number[]) =>
+    describeFailures(statuses.map((status) => ({ status, text: '{"detail":"why"}' })));
+  t.is(describe(), '');
+  t.is(describe(403, 507), '; the others were refused: why');
+  for (const status of [0, 503]) t.regex(describe(403, status), /may still take effect/);
 });

@@ -7,7 +7,7 @@ import { IndexedState } from '../../../src/store/node/durability/indexed-state.t
 import { KeyCensus } from '../../../src/store/node/listing/key-census.ts';
 import { createDefaultSeats } from '../../../src/store/node/membership/seat.ts';
 import { Ring } from '../../../src/store/node/ring/ring.ts';
-import { summarizeCluster } from '../../../src/web/live/summarize-cluster.ts';
+import { describeKill, summarizeCluster } from '../../../src/web/live/summarize-cluster.ts';
 import type { ClusterState, NodeStatus } from '../../../src/web/live/updates.ts';
 import { processes, self } from './cluster-state.ts';
 
@@ -41,7 +41,7 @@ function generate(seed: number) {
   const [ring, nextRing] = [createRing(ids), createRing(nextIds.length > 0 ? nextIds : ids)];
   const isUp = (id: number) => ['well', 'leaving', 'released'].includes(nodes[id - 1]?.condition ?? '');
   const hasMajority = (replicas: readonly number[]) => 2 * replicas.filter(isUp).length > replicas.length;
-  const keys: { readonly isReadable: boolean; readonly copies: number }[] = [];
+  const keys: { readonly isReadable: boolean; readonly copies: number; readonly holders: number[] }[] = [];
   for (let index = pick(0, 1, 7, 7, 60); index > 0; index -= 1) {
     // Keys are written before, during and after the first count.
     pick(...nodes).census.scan(ring, pick(0, 0, 0, 1));
@@ -62,6 +62,7 @@ function generate(seed: number) {
     const isEvicted = isCache && flawed !== undefined && isUp(flawed);
     keys.push({
       isReadable: hasMajority(replicas) && hasMajority(nextRing.preferenceList(key, wanted)) && !isEvicted,
+      holders: replicas.filter((id) => id !== flawed),
       copies: replicas.filter((id) => id !== flawed && isUp(id)).length,
     });
   }
@@ -88,28 +89,40 @@ function generate(seed: number) {
     state: nextIds.includes(id) ? ('owner' as const) : ('leaving' as const),
     share: 0,
   }));
+  const isInMemory = pick(false, true);
+  // Earlier, the controller may have forced out n9, or begun an empty cluster.
+  const losses = pick([], [], [], [9], [null], [null, 9]).map((id) => ({ node_id: id, at: 0 }));
+  const exited = nodes.filter(({ condition }) => condition === 'restarting' || condition === 'lost');
+  const goneIds: readonly number[] = exited.flatMap(({ id, condition }) =>
+    isInMemory || condition === 'lost' ? id : [],
+  );
   const cluster: ClusterState = {
     update: {
       ...update,
       replica_count: wanted,
+      in_memory: isInMemory,
+      losses,
+      faults: exited.map(({ id }) => ({ node_id: id, kind: 'ended', since: 0, until: null })),
       nodes: update.nodes.filter(({ node_id: id }) => running.some((node) => node.id === id)),
       ring: { epoch: 1, pending: nextIds.length < ids.length ? { waiting_for: null } : null, members },
     },
     statuses: new Map(statuses),
   };
   const isWell = flawPercent === 0 && nodes.every(({ condition }) => condition === 'well');
-  return { cluster, keys, wanted, flawPercent, isFlawless: isWell && !isCache && ids.length >= wanted };
+  const isFlawless = isWell && !isCache && ids.length >= wanted && losses.length === 0;
+  return { cluster, keys, wanted, flawPercent, isFlawless, isCache, goneIds };
 }
 
 test('each claim of the headline holds for all keys', (t) => {
   const kinds = new Set<string>();
   for (let seed = 1; seed <= CLUSTERS; seed += 1) {
     const { cluster, keys, wanted, flawPercent, isFlawless } = generate(seed);
-    const { header, headline, state } = summarizeCluster(cluster);
+    const { header, headline: wholeHeadline, state } = summarizeCluster(cluster);
+    const headline = wholeHeadline.replace(/^Keys [a-z ]+ lost\. /, '');
     const check = (holds: boolean) => holds || t.fail(`seed ${seed}: ${header}; ${headline}`);
     const readableCount = keys.filter(({ isReadable }) => isReadable).length;
     const claimedCopies = Number(/(\d+)(?: of \d+)? replicas? of each/.exec(header)?.[1]);
-    const exactCount = /^(?:All|The cache holds) (\d+) /.exec(headline)?.[1];
+    const exactCount = /^(?:All|The cache holds|The) (\d+) /.exec(headline)?.[1];
     const [, unreadable, total] = /^About (\d+) of (\d+) keys? cannot/.exec(headline) ?? [];
     check(headline.includes('safe') === (state === 'safe'));
     if (state === 'safe') check(keys.every(({ copies }) => copies === claimedCopies && copies === wanted));
@@ -142,6 +155,33 @@ test('each claim of the headline holds for all keys', (t) => {
     wantedKinds.filter((kind) => !kinds.has(kind)),
     [],
   );
+});
+
+test('a loss is always reported, and no node without its data is expected back', (t) => {
+  const counts = { lost: 0, warned: 0, unwarned: 0 };
+  for (let seed = 1; seed <= CLUSTERS; seed += 1) {
+    const { cluster, keys, goneIds, isFlawless, isCache, wanted } = generate(seed);
+    const { losses, in_memory: isInMemory } = cluster.update;
+    const { headline, outlook, state } = summarizeCluster(cluster);
+    const check = (holds: boolean) => holds || t.fail(`seed ${seed}: ${headline}; ${outlook}`);
+    check(headline.startsWith('Keys were lost. ') === (losses[0]?.node_id === null));
+    check(headline.startsWith('Keys may have been lost. ') === (losses[0]?.node_id === 9));
+    check(outlook.includes('n9 was forced out') === (losses.at(-1)?.node_id === 9));
+    if (losses.length + goneIds.length > 0)
+      check(state !== 'safe' && !/safe|Nothing is known to be lost/.test(headline + outlook));
+    if (goneIds.length > 0) check(!outlook.includes('readable again'));
+    const isLostWith = (ids: readonly number[]) =>
+      keys.some(({ holders }) => holders.length > 0 && holders.every((id) => ids.includes(id)));
+    if (isInMemory && isLostWith(goneIds) && !headline.includes('no node is up')) {
+      check(outlook.includes('may be lost'));
+      counts.lost += 1;
+    }
+    const isWarned = describeKill(cluster, 1).includes('last copy');
+    if (isInMemory && !isCache && isLostWith([...goneIds, 1])) check(isWarned);
+    if (!isInMemory || (isFlawless && wanted >= 3)) check(!isWarned);
+    counts[isWarned ? 'warned' : 'unwarned'] += 1;
+  }
+  t.true(Math.min(...Object.values(counts)) > 0, JSON.stringify(counts));
 });
 
 test('a node that gives no counts, as one of 0.12.0 does, is named', (t) => {

@@ -1,5 +1,5 @@
 import { HTTP_TIMEOUT_MS } from '../http-client.ts';
-import { fetchStatuses } from './node-requests.ts';
+import { fetchStatuses, getFromNode } from './node-requests.ts';
 import type { WorkerState } from './worker.ts';
 import type { ControllerOptions, WorkerPool } from './worker-pool.ts';
 
@@ -38,16 +38,20 @@ function getClusterStatus(upCount: number, workerCount: number): string {
 /**
  * Polls the cluster once and yields the current value of each event that `EventFeed` publishes to the
  * dashboard:
- * - `cluster_update`: the processes, the ring and recent faults
+ * - `cluster_update`: the processes, the ring, recent faults and losses of data
  * - `data_update`: the number of keys on each node
- * - `node_update`: the full status of each node
+ * - `node_update`: the full status of each node, and its warning
  */
 export async function* readClusterEvents(
   pool: WorkerPool,
-  options: Pick<ControllerOptions, 'replayIncident'>,
+  options: Pick<ControllerOptions, 'replayIncident' | 'dataFolder'>,
 ): AsyncGenerator<readonly [event: string, value: unknown]> {
   const workers = describeWorkers(pool);
-  const nodes = await fetchStatuses(pool, '?ranges=true');
+  const [nodes, readiness] = await Promise.all([
+    fetchStatuses(pool, '?ranges=true'),
+    Promise.all(pool.workers.map((worker) => getFromNode(pool, worker, '/ready'))),
+  ]);
+  const warnings = readiness.map((response) => response && JSON.parse(response.body).warning);
   // The ring comes from a node that has just answered, and that knows the newest one.
   const [guide] = nodes
     .flatMap(({ address, status }) => (status?.epoch ? { address, epoch: status.epoch.number } : []))
@@ -58,10 +62,12 @@ export async function* readClusterEvents(
     ...workers,
     ring: ring?.status === 200 ? JSON.parse(ring.body) : null,
     faults: pool.faults.recentFaults(Date.now()),
+    losses: pool.faults.losses,
+    in_memory: options.dataFolder === undefined,
     replays_faults: options.replayIncident !== undefined,
   };
   yield ['cluster_update', clusterUpdate];
   const keyCounts = nodes.map(({ status, ...node }) => ({ ...node, keys: status?.keys ?? null }));
   yield ['data_update', { nodes: keyCounts }];
-  yield ['node_update', { nodes }];
+  yield ['node_update', { nodes: nodes.map((node, index) => ({ ...node, warning: warnings[index] })) }];
 }

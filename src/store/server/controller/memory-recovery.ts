@@ -11,6 +11,7 @@ interface RecoveryOptions {
   readonly httpClient: HttpClient;
   readonly getWorkers: () => readonly Worker[];
   readonly isStopped: () => boolean;
+  readonly recordLoss: (nodeId: number) => void;
   readonly reportEvent: (worker: Worker, event: string) => void;
 }
 
@@ -71,9 +72,11 @@ export class MemoryRecovery {
   }
 
   async #forceOut(id: number, { address, nodeId: survivorId }: Worker): Promise<void> {
-    const { httpClient, reportEvent } = this.#options;
+    const { httpClient, reportEvent, recordLoss } = this.#options;
     const dead = this.#dead.get(id);
     if (dead === undefined || dead.forcedAt === survivorId) return;
+    // Before the request, which may take effect without a response.
+    recordLoss(id);
     const path = `/cluster/nodes/${id}?dead=true&force=true`;
     const response = await httpClient.request('DELETE', address, path, { timeoutMs: REMOVAL_TIMEOUT_MS });
     if (response?.status !== 202) return;

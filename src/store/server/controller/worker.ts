@@ -151,7 +151,7 @@ export class Worker {
     this.nodeId = message.node;
     this.state = 'up';
     this.#upSince = performance.now();
-    this.#options.onChange(this, 'is up');
+    this.#options.onChange(this, message.node === this.number ? 'is up' : `is up as node ${message.node}`);
     void this.#watchReplies(child);
   }
 

@@ -28,3 +28,14 @@ test('a paused node that is killed is down from then on, and faults are forgotte
   );
   t.deepEqual(log.recentFaults(3_600_040), []);
 });
+
+test('a fault ends when its node is gone, and a loss stays until all keys are lost', (t) => {
+  const log = new FaultLog();
+  log.record(1, 'down', 10);
+  log.record(1, 'gone', 20);
+  t.like(log.recentFaults(30), [{ until: 20 }]);
+  for (const now of [30, 40]) log.recordLoss(1, now);
+  t.deepEqual(log.losses, [{ node_id: 1, at: 30 }]);
+  log.recordLoss(null, 50);
+  t.deepEqual(log.losses, [{ node_id: null, at: 50 }]);
+});
