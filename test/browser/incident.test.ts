@@ -19,6 +19,7 @@ inBrowser('a fault of a cluster with flight records is replayed in the player', 
     await page.locator('[data-fault="3"] td:last-child', { hasText: /^\d+$/ }).waitFor(PATIENCE);
     await page.getByRole('button', { name: 'Replay this fault of n3 in the simulator' }).click();
     await page.locator('[data-headline]', { hasText: 'the group went through 1 crash' }).waitFor(PATIENCE);
+    t.regex(await page.locator('[data-headline]').innerText(), /^Nothing was checked: /);
     await page.locator('[data-node="3"][aria-label*="crashed"]').waitFor(PATIENCE);
     await page.locator('[data-tab="events"]').click();
     await page.locator('[data-event-search]').fill('greeting');

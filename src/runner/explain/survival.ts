@@ -21,10 +21,12 @@ const NOUNS: Readonly<Record<Exclude<Fault['kind'], 'loss'> | 'partition', reado
 /**
  * Summarizes a run without failures in one sentence: how many operations were answered, and which faults it
  * survived.
+ * @param isChecked false for the replay of a real cluster, which has neither checks nor points
  */
 export function describeSurvival(
   trace: TraceIndex,
   hostEvents: readonly { readonly event: RareEvent }[],
+  isChecked = true,
 ): string {
   const kinds = hostEvents.map(({ event }) => {
     if (event.kind === 'crash-point-reached') return undefined;
@@ -44,9 +46,10 @@ export function describeSurvival(
     faults.length === 0
       ? 'no fault of a host or link got in its way'
       : `the group went through ${joinWithAnd(faults)}`;
+  const lead = isChecked ? 'Nothing failed' : 'Nothing was checked';
   return operationsText === undefined
-    ? `Nothing failed: ${faultsClause}`
-    : `Nothing failed: clients got a reply to ${operationsText}, and ${faultsClause}`;
+    ? `${lead}: ${faultsClause}`
+    : `${lead}: clients got a reply to ${operationsText}, and ${faultsClause}`;
 }
 
 /** Returns `['3 crashes']`, or an empty array for zero, so that the result can be spread into a list. */

@@ -41,13 +41,14 @@ export function describeFindings(
   run = convertWithEvents(recording),
 ): Pick<RecordedRun, 'findings' | 'stories'> {
   const findings = findFailures(run);
+  const isChecked = recording.judged.rows.length > 0 || recording.points !== undefined;
   const maxStories = Math.max(1, Math.floor(MAX_SCANNED_EVENTS / Math.max(1, recording.events.length)));
   const stories = findings.slice(0, maxStories).flatMap((finding) => explainFinding(run, finding) ?? []);
   return {
     findings: {
       // The events that prove a failure are left out, since the stories already describe them.
       findings: findings.map(({ events: _, ...finding }) => finding),
-      survival: describeSurvival(run.trace, run.playback.worldEvents),
+      survival: describeSurvival(run.trace, run.playback.worldEvents, isChecked),
     },
     stories,
   };
