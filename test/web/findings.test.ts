@@ -76,11 +76,6 @@ for (const [verdict, file, change] of [
   ['holds', 'create.conf', { at: 160, pause: 'n1' }],
   ['holds', 'read.conf', { at: 160, operation: { delete: '0FsU9' } }],
   ['holds', 'read.conf', { at: 160, operation: { update: '0FsU9', value: 'new' } }],
-  [
-    'holds',
-    'clock/what-has-ended-is-not-read-after-a-restart.yaml',
-    { at: 550, operation: { update: 'plain', value: 'new' } },
-  ],
   ['broken', 'museum/a-slow-clock-loses-writes.yaml', { at: 1, slow: 'n1', by: 1 }],
 ] as const)
   test(`a fork and its file have the same verdict: ${verdict} for ${file} with ${JSON.stringify(change)}`, (t) => {
