@@ -4,6 +4,7 @@
 
 import { defineAsyncComponent, provide, ref } from 'vue';
 import NodeCards from './cards/node-cards.vue';
+import { fetchServedPage } from './link/served-run.ts';
 import { useUrlSync } from './link/use-url-sync.ts';
 import KeyHolders from './panels/key-holders.vue';
 import { PLAYER, Player } from './player/player.ts';
@@ -36,7 +37,7 @@ useClock(player);
 const DEFAULT_TESTCASE = 'read.conf';
 const showsLessons = ref(false);
 
-const getLink = useUrlSync(player, () => openTestcase(DEFAULT_TESTCASE));
+const getLink = useUrlSync(player, openDefault);
 useKeyboardShortcuts(player);
 const isDraggingFile = useDroppedFiles(player);
 
@@ -44,6 +45,13 @@ const isDraggingFile = useDroppedFiles(player);
 function listLessons(isShown: boolean) {
   showsLessons.value = isShown;
   player.lesson.value = undefined;
+}
+
+/** The bare address of `play` leads to the run that it serves. */
+async function openDefault(): Promise<boolean> {
+  const servedPage = location.hash === '' ? await fetchServedPage() : null;
+  if (servedPage) location.replace(servedPage);
+  return !servedPage && openTestcase(DEFAULT_TESTCASE);
 }
 
 async function openTestcase(file: string): Promise<boolean> {

@@ -86,6 +86,14 @@ inBrowser('with --loss, the bare address and another seed give the runs of the t
   await page.close();
 });
 
+inBrowser('the bare address leads to the run of a Maelstrom program, which loads once', async (t) => {
+  const [, line] = await play(t, join(testcases, 'programs/a-broadcast-reaches-all-nodes.yaml'));
+  const { page } = await openAt(line.replace('recorded.html', ''));
+  await page.waitForURL(/recorded\.html/);
+  t.regex(await page.locator('[data-headline]').innerText(), /^Nothing failed/);
+  await page.close();
+});
+
 test('an invalid change is refused', async (t) => {
   for (const change of ['crash n5', '{"crash":"n5"}', '[1]']) {
     const { status, stderr } = await follow(

@@ -3,7 +3,6 @@ import { listForks } from '../branches/branch.ts';
 import { useWindowEvent } from '../controls/use-window-event.ts';
 import type { Player } from '../player/player.ts';
 import { formatFragment, type LinkedRun, parseFragment } from './fragment.ts';
-import { fetchServedPage } from './served-run.ts';
 import { applyView, formatPage, formatView } from './view-state.ts';
 
 /** Safari allows 100 changes of the URL in 30 seconds. */
@@ -51,9 +50,7 @@ export function useUrlSync(player: Player, openDefault: () => Promise<unknown>):
     const [fragment, token] = [location.hash, Symbol()];
     [knownFragment, entry, opening] = [fragment, undefined, token];
     const link = await parseFragment(fragment).catch((error: Error) => error);
-    const servedPage = fragment === '' && player.runSource.canFork ? await fetchServedPage() : null;
     if (opening !== token) return;
-    if (servedPage) return location.replace(servedPage);
     if (link instanceof Error) player.error.value = link;
     else if ((await (link ? player.open(link, link.forks) : openDefault())) && opening === token) {
       player.expectedDigest.value = link?.digest;
