@@ -36,8 +36,7 @@ export function checkDetectorCompleteness(trace: StoreTrace, options: Completene
   const outageEnds = outages.map(({ endTick }) => endTick);
   const memberships = new MembershipHistory(trace, outageEnds);
   const removalDelays: number[] = [];
-  let verdict: Verdict<TraceWitness> =
-    outages.length === 0 ? vacuous('no node stayed down long enough') : holds;
+  let verdict: Verdict<TraceWitness> | undefined;
   for (const { node, fault, endTick } of outages) {
     for (const observer of timeline.nodes) {
       if (observer === node || timeline.findFault(observer, fault.from, endTick) !== undefined) continue;
@@ -46,10 +45,12 @@ export function checkDetectorCompleteness(trace: StoreTrace, options: Completene
       if (membership === undefined) continue;
       // A removal before the crash counts as a delay of 0.
       if (!membership.isMember) removalDelays.push(Math.max(0, membership.event.tick - fault.from));
-      else if (verdict.kind !== 'broken')
-        verdict = broken(createWitness(node, observer, fault, membership, endTick));
+      else verdict ??= broken(createWitness(node, observer, fault, membership, endTick));
     }
   }
+  if (outages.length === 0) verdict = vacuous('no node stayed down long enough');
+  verdict ??=
+    removalDelays.length > 0 ? holds : vacuous('no node without faults had a failed one as a member');
   return { verdict, seen: formatRemovalDelays(removalDelays) };
 }
 

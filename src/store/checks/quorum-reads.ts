@@ -30,7 +30,8 @@ export function checkQuorumReads(
   const seen = formatCount(reads, 'read') + limits;
   if (stale[0] !== undefined) return { verdict: broken(createStaleWitness(stale[0])), seen };
   const [excused] = isOnlyJudge ? measureStaleness(trace, options).stale : [];
-  const hasEvidence = reads > 0 || (isOnlyJudge && [...trace.requests.values()].some(hasSucceeded));
+  const requests = [...trace.requests.values()];
+  const hasEvidence = reads > 0 || (isOnlyJudge && !requests.some(isRead) && requests.some(hasSucceeded));
   if (!hasEvidence) return { verdict: vacuous(`no read was answered${limits}`), seen };
   if (excused === undefined) return { verdict: holds, seen };
   const { tick, operation } = must(excused.read.requested[0], 'a request').event;
@@ -43,4 +44,8 @@ export function checkQuorumReads(
 
 function hasSucceeded({ replied }: StoreRequest): boolean {
   return replied[0]?.event.outcome.kind === 'ok';
+}
+
+function isRead({ requested }: StoreRequest): boolean {
+  return requested[0]?.event.operation.kind === 'read';
 }

@@ -82,8 +82,19 @@ testChecker('detector completeness', completeness, [
   },
   {
     title: 'a node that never knew it is excused',
-    events: [hostEvents('host-started', 1, 2, 3), atTick(100, hostEvents('host-crashed', 3)), end(200)],
+    events: [
+      hostEvents('host-started', 1, 2, 3),
+      memberNotes('member-joined', 1, 3),
+      atTick(100, hostEvents('host-crashed', 3)),
+      removals(130, 1),
+      end(200),
+    ],
     expected: 'holds',
+  },
+  {
+    title: 'nothing is shown if no node knew it',
+    events: [hostEvents('host-started', 1, 2, 3), atTick(100, hostEvents('host-crashed', 3)), end(200)],
+    expected: 'undecided',
   },
   {
     title: 'a node that comes back as somebody else stays dead as itself',

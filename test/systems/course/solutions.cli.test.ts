@@ -168,6 +168,24 @@ test('a fork of a solution equals its original up to the change', (t) => {
   t.is(after.log.tick[findFirstDifference(before, after)], 400);
 });
 
+test('a fork of a membership testcase judges the removals of a solution, which may take its time', (t) => {
+  const { ORRERY_CACHE: previous = '' } = process.env;
+  t.teardown(() => Object.assign(process.env, { ORRERY_CACHE: previous }));
+  Object.assign(process.env, { ORRERY_CACHE });
+  for (const [verdict, before, after] of [
+    ['holds', '<= REMOVE_TICKS)', '<= 100)'],
+    ['broken', '<= REMOVE_TICKS)', '<= REMOVE_TICKS && !(now == 50 && index == 2))'],
+    ['undecided', 'log->logNodeAdd(&member->addr, &address);', ''],
+  ]) {
+    const protocol = join(createProject(t, { mp1: {} }).folder, 'mp1');
+    const file = join(protocol, 'MP1Node.cpp');
+    writeFileSync(file, readFileSync(file, 'utf8').replace(before, after));
+    const scenario = loadTestcase(join(testcases, 'singlefailure.conf'), { protocol }).build(1);
+    const fork = changeScenario(scenario, [{ at: 630, crash: 'n1' }]);
+    t.is(playScenario(fork).playback.outcome.verdict, verdict, after);
+  }
+});
+
 test('a class gets a row for each folder, whatever happens to the others', async (t) => {
   const { folder, run } = createProject(t, {
     ann: { mistake: 'this does not compile' },
