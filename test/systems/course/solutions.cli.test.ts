@@ -175,7 +175,7 @@ test('a fork of a membership testcase judges the removals of a solution, which m
   for (const [verdict, before, after] of [
     ['holds', '<= REMOVE_TICKS)', '<= 100)'],
     ['broken', '<= REMOVE_TICKS)', '<= REMOVE_TICKS && !(now == 50 && index == 2))'],
-    ['undecided', 'log->logNodeAdd(&member->addr, &address);', ''],
+    ['undecided', /log->logNode(Add|Remove)\(.*\);/g, ';'],
   ]) {
     const protocol = join(createProject(t, { mp1: {} }).folder, 'mp1');
     const file = join(protocol, 'MP1Node.cpp');
