@@ -4,6 +4,7 @@
  */
 import { hashText } from '../lib/hash.ts';
 import { mapTexts, tryParseJson } from '../lib/json.ts';
+import { memoize } from '../lib/memoize.ts';
 import { removeTerminalCodes } from '../lib/terminal-codes.ts';
 import { KEY_TAG, MASK, Masker, maskLabelled, SECRET_FIELD } from './masker.ts';
 
@@ -69,22 +70,12 @@ export function maskStart(text: string, length: number): string {
   return end === start.length ? start : start.slice(0, end) + MASK;
 }
 
-/** Returns a copy of plain data with its strings masked. Use it before they are escaped, wrapped or compressed. */
+/**
+ * Returns a copy of plain data with its strings masked. Use it before they are escaped, wrapped or compressed.
+ * Traces and reports repeat most of their strings. Results are kept for one call only, since secrets may be added.
+ */
 export function maskSecrets<Data>(data: Data): Data {
   return masker === undefined ? data : mapTexts(data, memoize(maskColoured));
-}
-
-/** Traces and reports repeat most of their strings. A result serves one text only, since secrets may be added. */
-function memoize(mask: (text: string) => string): (text: string) => string {
-  const known = new Map<string, string>();
-  return (text) => {
-    let masked = known.get(text);
-    if (masked === undefined) {
-      masked = mask(text);
-      known.set(text, masked);
-    }
-    return masked;
-  };
 }
 
 /** The colours stay unless one divides a secret. */
@@ -103,7 +94,7 @@ export function maskOutput(text: string): string {
 /** Masks valid JSON, or whole lines of it. */
 export function maskJson(json: string): string {
   if (masker === undefined) return json;
-  const mask = memoize((value) => maskText(removeTerminalCodes(value)));
+  const mask = memoize((value: string) => maskText(removeTerminalCodes(value)));
   return mapJsonStrings(json, (value, field) =>
     value !== '' && SECRET_FIELD.test(field) ? MASK : mask(value),
   );

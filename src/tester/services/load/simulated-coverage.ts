@@ -4,13 +4,13 @@ import { createRequire } from 'node:module';
 import { dirname } from 'node:path';
 import { attempt } from '../../../base/lib/attempt.ts';
 import { lowerBound } from '../../../base/lib/lower-bound.ts';
+import { memoize } from '../../../base/lib/memoize.ts';
 import {
   addCodeReader,
   measuresCoverage,
   recordService,
   recordUnit,
 } from '../../../runner/search/pool/code-facts.ts';
-import { memoize } from '../native/code-coverage/memoize.ts';
 import { readOwnSource } from '../native/code-coverage/own-sources.ts';
 import { findProject } from '../native/project.ts';
 import type { BundledService } from '../node/load/bundle.ts';

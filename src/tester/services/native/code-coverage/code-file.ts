@@ -3,12 +3,12 @@ import { createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { attempt } from '../../../../base/lib/attempt.ts';
+import { memoize } from '../../../../base/lib/memoize.ts';
 import type { GapReason } from '../../../../runner/search/pool/code-facts.ts';
 import { isWithin, type Project } from '../project.ts';
 import { readSymbols, readTextSection, runTool } from './binutils.ts';
 import { Breakpoints } from './breakpoints.ts';
 import { readLineTable } from './line-table.ts';
-import { memoize } from './memoize.ts';
 import { isDependency } from './own-sources.ts';
 import { PYTHON_LAYOUTS, type PythonLayout } from './python.ts';
 

@@ -1,5 +1,6 @@
 /** Finds the lines and functions of the project in a compiled program. */
 import { basename } from 'node:path';
+import { memoize } from '../../../../base/lib/memoize.ts';
 import { type CodeUnit, recordUnit } from '../../../../runner/search/pool/code-facts.ts';
 import type { Project } from '../project.ts';
 import {
@@ -10,7 +11,6 @@ import {
   readSymbols,
   type Statement,
 } from './binutils.ts';
-import { memoize } from './memoize.ts';
 import { createRelocator, listCompiledSources, type OwnSource, readOwnSource } from './own-sources.ts';
 
 /** The groups are the type of the receiver, and the name. */

@@ -4,8 +4,8 @@
  */
 import { closeSync, openSync, readSync } from 'node:fs';
 import { attempt } from '../../../../base/lib/attempt.ts';
+import { memoize } from '../../../../base/lib/memoize.ts';
 import type { CodeUnit } from '../../../../runner/search/pool/code-facts.ts';
-import { memoize } from './memoize.ts';
 import type { OwnSource } from './own-sources.ts';
 import type { Mapping } from './process-maps.ts';
 import { findDefinition } from './python-source.ts';

@@ -2,11 +2,11 @@
 import { realpathSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { attempt } from '../../../../base/lib/attempt.ts';
+import { memoize } from '../../../../base/lib/memoize.ts';
 import { measuresCoverage, recordService, recordUnit } from '../../../../runner/search/pool/code-facts.ts';
 import { type Project, toMountedPath } from '../project.ts';
 import type { TracerReply } from '../tracer-reply.ts';
 import { type CodeFile, openCodeFile } from './code-file.ts';
-import { memoize } from './memoize.ts';
 import { readOwnSource, toRealPath } from './own-sources.ts';
 import { type Mapping, readMappings } from './process-maps.ts';
 import { readPythonFunctions } from './python.ts';
