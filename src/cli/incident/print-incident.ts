@@ -6,11 +6,11 @@ import { OTHER_RELEASE_REMARK } from '../../store/torture/replayed-incarnation.t
 import { withLiveBundle } from '../live/live-bundle.ts';
 import { out } from '../output.ts';
 import { createIncidentRun } from './describe-incident.ts';
+import { MICROS_PER_MS } from './merge-flights.ts';
 import { trimIncident } from './trim-incident.ts';
 
 /** The most events the player can draw. A busy cluster produces this many in seconds. */
 const MAX_EVENTS = 600_000;
-const MICROS_PER_MS = 1_000;
 
 /**
  * Implements the hidden `print-incident` command: replays the nodes' flight records (recorded inputs) in the

@@ -1,8 +1,8 @@
 import { joinWithAnd } from '../../base/lib/words.ts';
 import type { Incident } from '../../store/server/controller/incident.ts';
 import type { NodeRecording } from '../../store/server/flight/read-events.ts';
+import { MICROS_PER_MS } from './merge-flights.ts';
 
-const MICROS_PER_MS = 1_000;
 /** A running node records an input, such as a timer, at least this often. */
 const MAX_IDLE_MS = 2_000;
 
