@@ -54,3 +54,9 @@ for (const [model, begin, anomaly, changeResult] of plants) {
     t.true(verdict.operations.length <= 6, `${verdict.operations.length} operations`);
   });
 }
+
+test('a long history of many clients is decided, although it takes more steps than a short one may', (t) => {
+  const load = { operations: 20_000, processes: 20, lies: 0, isSure: true };
+  const operations = createRandomOperations(7, smallRegisters(['txn']), load);
+  t.is(judgeModel('multi-register', operations).kind, 'holds');
+});

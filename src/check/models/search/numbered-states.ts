@@ -14,6 +14,7 @@ export interface SequentialObject<State> {
 
 /** Memory limit, as the total length of all serialized states. */
 const MAX_CHARACTERS = 1 << 26;
+const MAX_CACHED_TRANSITIONS = 1 << 20;
 
 /**
  * Adapts a `SequentialObject` to the `Specification` that the linearizability search takes, by interning
@@ -47,6 +48,7 @@ export class NumberedStates<State> implements Specification {
     const stateBefore = must(this.#states[state], 'state of an object');
     const stateAfter = this.#object.step(stateBefore, must(this.#operations[id], 'operation'));
     const nextState = stateAfter === undefined ? IMPOSSIBLE : this.#findOrAddState(stateAfter);
+    if (this.#transitions.size === MAX_CACHED_TRANSITIONS) this.#transitions.clear();
     this.#transitions.set(cacheKey, nextState);
     return nextState;
   }

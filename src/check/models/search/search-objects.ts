@@ -25,6 +25,8 @@ export interface SearchModel<State> extends SequentialObject<State> {
 
 /** A few seconds and 64 MiB. Smaller than the default budget, because each step may allocate a new state. */
 const SEARCH_BUDGET: Budget = { steps: 5_000_000, words: 1 << 24 };
+/** A long history gets more steps, since its length alone must not leave it undecided. */
+const STEPS_PER_OPERATION = 1_000;
 
 /** Budget for shrinking a counterexample, in operations examined. */
 const SHRINK_BUDGET = 200_000;
@@ -36,7 +38,7 @@ const SHRINK_BUDGET = 200_000;
 export function searchObjects<State>(
   histories: readonly ObjectHistory[],
   model: SearchModel<State>,
-  budget: Budget = SEARCH_BUDGET,
+  budget?: Budget,
 ): ModelVerdict {
   const operations = histories.flat();
   // The search needs only to tell reads from other operations, so encode all others as `cas`.
@@ -50,7 +52,8 @@ export function searchObjects<State>(
     return createSubHistory(history, ids);
   });
   const states = new NumberedStates(model, operations);
-  const result = searchRoundRobin(subHistories, states, budget);
+  const steps = Math.max(SEARCH_BUDGET.steps, STEPS_PER_OPERATION * operations.length);
+  const result = searchRoundRobin(subHistories, states, budget ?? { ...SEARCH_BUDGET, steps });
   if (result.kind !== 'broken') return result;
   // A full table rejects new states, which the search mistakes for illegal steps.
   if (states.isFull) return undecided('not decided: the object has too many states to keep');
