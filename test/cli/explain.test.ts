@@ -16,6 +16,7 @@ test('explain prints what led to a failure and writes a page, the same each time
   t.regex(one.stdout, / 1\. tick \d+ {2}the scenario calls/);
   t.regex(one.stdout, /still answers/);
   t.regex(one.stdout, /tick +\d+ {2}[█·▏▎▍▌▋▊▉]+ +\d+%/);
+  t.regex(one.stdout, /reproduce .* --futures 1\n/);
   t.is(one.stdout.replace('a/report.html', ''), two.stdout.replace('b/report.html', ''));
   const [first, second] = ['a', 'b'].map((name) => readFileSync(join(folder, name, 'report.html'), 'utf8'));
   t.is(first, second);

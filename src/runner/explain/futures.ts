@@ -68,23 +68,37 @@ export function findOdds(scenario: Scenario, row: JudgedRow, plan: FuturesPlan):
   for (let index = 0; index < EVEN_SAMPLES; index += 1)
     sampleTick(Math.floor((endTick * index) / (EVEN_SAMPLES - 1)));
   for (let index = 0; index < BISECTION_SAMPLES; index += 1) {
-    const rise = findSteepestRise(odds);
+    const rise = findSteepestRise(odds, 1);
     if (rise === undefined || rise.to - rise.from === 1) break;
     sampleTick(Math.floor((rise.from + rise.to) / 2));
   }
   return odds;
 }
 
-/** Returns the largest increase between adjacent samples (the first on a tie), if there is any. */
-export function findSteepestRise(odds: readonly FailureOdds[]): Rise | undefined {
+/** Returns the steepest rise that is no sampling error, between samples that are as close as possible. */
+export function findDecisiveRise(odds: readonly FailureOdds[]): Rise | undefined {
+  return odds
+    .map((_, index) => findSteepestRise(odds, index + 1))
+    .find((rise) => rise && isSignificant(rise));
+}
+
+/** Returns the largest increase between samples that are `distance` apart (the first on a tie), if there is any. */
+function findSteepestRise(odds: readonly FailureOdds[], distance: number): Rise | undefined {
   let steepest: Rise | undefined;
   for (const [index, after] of odds.entries()) {
-    const before = odds[index - 1];
+    const before = odds[index - distance];
     if (before === undefined || after.failed <= before.failed) continue;
     const rise = { from: before.tick, to: after.tick, before, after };
     if (steepest === undefined || getIncrease(rise) > getIncrease(steepest)) steepest = rise;
   }
   return steepest;
+}
+
+/** The two-proportion z-test, for two samples of equal size: the increase is at least two standard errors. */
+function isSignificant(rise: Rise): boolean {
+  const failed = rise.before.failed + rise.after.failed;
+  const variance = failed * (1 - failed / (2 * rise.after.futures));
+  return getIncrease(rise) ** 2 >= 4 * variance;
 }
 
 function getIncrease({ before, after }: Rise): number {

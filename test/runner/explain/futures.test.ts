@@ -1,8 +1,9 @@
 import test from 'ava';
 import { must } from '../../../src/base/lib/assert.ts';
 import type { Key } from '../../../src/base/model/ids.ts';
-import { findOdds, findSteepestRise } from '../../../src/runner/explain/futures.ts';
+import { findDecisiveRise, findOdds } from '../../../src/runner/explain/futures.ts';
 import { chooseRowToExplain, recordRun } from '../../../src/runner/explain/recording.ts';
+import { formatRise } from '../../../src/runner/report/terminal/odds.ts';
 import { playSimulation } from '../../../src/runner/run/simulation.ts';
 import { createRecorder } from '../../../src/runner/run/trace.ts';
 import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
@@ -57,13 +58,28 @@ test('the probability of a failure rises most at its cause', (t) => {
   const row = must(chooseRowToExplain(judged), 'a broken row');
   const plan = { futureCount: 12, lastTick: 1199 };
   const odds = findOdds(scenario, row, plan);
-  const rise = must(findSteepestRise(odds), 'a rise');
+  const rise = must(findDecisiveRise(odds), 'a rise');
   t.true((odds[0]?.failed ?? 12) < 9);
   t.is(odds[odds.length - 1]?.failed, 12);
   t.deepEqual([rise.from, rise.to], [610, 611]);
   t.is(rise.after.failed, 12);
   t.deepEqual(findOdds(scenario, row, plan), odds);
   t.is(recordRun(scenario).digest, digest);
+});
+
+function describeOdds(failures: readonly number[], futures: number): string {
+  const odds = failures.map((failed, index) => ({ tick: 10 * index, failed, futures }));
+  return formatRise(odds, findDecisiveRise(odds), []);
+}
+
+test('a rise that may be a sampling error names no cause', (t) => {
+  t.regex(describeOdds([9, 10, 10, 9, 10], 10), /^No moment stands out/);
+  t.regex(describeOdds([180, 200, 200], 200), /ticks 0 to 9 raise the odds from 90% to 100%/);
+  t.regex(describeOdds([10, 10, 10], 10), /^The odds never rise/);
+});
+
+test('a gradual rise is named by as many ticks as it takes to exceed a sampling error', (t) => {
+  t.regex(describeOdds([0, 0, 2, 4, 6, 8, 10], 10), /ticks 10 to 29 raise the odds from 0% to 40%/);
 });
 
 function digestsOf(scenario: Scenario): readonly string[] {

@@ -7,7 +7,7 @@ import { version } from '../../../base/os/home.ts';
 import { writeFile } from '../../../base/os/make-folder.ts';
 import type { PointsRow } from '../../../check/points-table.ts';
 import { runsStore } from '../../../sim/scenario/own-node.ts';
-import { type FailureOdds, findSteepestRise } from '../../explain/futures.ts';
+import { type FailureOdds, findDecisiveRise } from '../../explain/futures.ts';
 import type { Recording } from '../../explain/recording.ts';
 import type { Story } from '../../explain/story.ts';
 import { formatScenario } from '../../open/parse/format-scenario.ts';
@@ -77,7 +77,7 @@ export function createFrame(report: RunReport, folder: string, runJson: string |
     protocol: formatProtocolFromRun(testcase, folder),
     version,
     digest: recording.digest,
-    odds: estimate && { ...estimate, rise: findSteepestRise(estimate.odds) },
+    odds: estimate && { ...estimate, rise: findDecisiveRise(estimate.odds) },
     command,
     playCommand,
     encodedRun: runJson === undefined ? '' : deflateRawSync(runJson).toString('base64'),

@@ -27,7 +27,7 @@ export function formatOdds(
   const tickWidth = odds.reduce((max, { tick }) => Math.max(max, `${tick}`.length), 0);
   return [
     ...wrapText(
-      `How likely was it? The run was replayed up to a tick and continued with ${futureCount} other random futures:`,
+      `How likely was it? The run was replayed up to a tick and continued with ${futureCount} other random futures. This share of them fails in the same way:`,
       INDENT,
       INDENT,
     ),
@@ -54,8 +54,10 @@ export function formatRise(
   storyLines: readonly StoryLine[],
   wording = NODE_WORDING,
 ): string {
-  if (odds.length === 0 || rise === undefined)
+  if (odds.every(({ failed, futures }) => failed === futures))
     return 'The odds never rise: the failure is caused by the settings and faults of the scenario, not by randomness.';
+  if (rise === undefined)
+    return 'No moment stands out, since these differences may be chance. A larger --futures can tell.';
   const { from, to, before, after } = rise;
   // `to` is exclusive.
   const ticks = to - from === 1 ? wording.time(from) : `ticks ${from} to ${to - 1}`;
