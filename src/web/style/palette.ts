@@ -1,7 +1,7 @@
 import { getOrAdd } from '../../check/collections.ts';
 
-/** The style sheet defines `--node-0` … `--node-7`. */
-const NODE_COLOR_COUNT = 8;
+/** The style sheet defines `--node-0` … `--node-9`, one for each node of a classic testcase. */
+const NODE_COLOR_COUNT = 10;
 
 /**
  * Resolves the theme's CSS color variables for canvas drawing, which cannot use `var()`. Values are cached
