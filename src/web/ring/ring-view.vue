@@ -47,11 +47,10 @@ const { world, hasPositions, placedNodes, nodes, displayedRing, viewer, partitio
   props,
 );
 
-/** The text in the center: whose view is displayed, or else how many hosts are up. */
+/** The text in the center: whose view is displayed, or else how many of the drawn nodes are up. */
 const caption = computed(() => {
-  const { playback } = props.branch;
   if (viewer.value !== undefined) return `as ${player.getNodeName(viewer.value)} sees it`;
-  return `${nodes.value.filter(({ nodeState }) => nodeState === 'up').length} of ${playback.outcome.hosts} up`;
+  return `${nodes.value.filter(({ nodeState }) => nodeState === 'up').length} of ${nodes.value.length} up`;
 });
 /** A line from each node to its token on the ring, if nodes are placed by their tokens. */
 const tokenLines = computed(() =>
