@@ -47,7 +47,7 @@ export async function benchDashboard(): Promise<readonly Figure[]> {
     await sleep(MEASURED_MS);
     const startedAt = performance.now();
     await page.goto(`${cluster.controller}/`);
-    await page.locator('[data-safety]', { hasText: 'All 200,000 keys are' }).waitFor();
+    await page.locator('[data-safety]', { hasText: 'The 200,000 keys stored now are' }).waitFor();
     const key = page.locator('[data-keys] li button').first();
     await key.waitFor();
     const usableMs = performance.now() - startedAt;

@@ -8,7 +8,7 @@ import { cards, green, put } from './dashboard.ts';
 import { inBrowser, openAt } from './page.ts';
 
 const KEYS = Array.from({ length: 300 }, (_, index) => `k${String(index).padStart(3, '0')}`);
-const SAFE = 'All 300 keys are safe';
+const SAFE = 'The 300 keys stored now are safe';
 
 let cluster: TestCluster;
 
@@ -79,7 +79,7 @@ inBrowser(
   async (t) => {
     const page = await openSafe();
     await store(cluster, 'a');
-    await headline(page, 'All 301 keys');
+    await headline(page, 'The 301 keys');
     const { primary_node_id: node } = JSON.parse(
       (await send('GET', `${cluster.controller}/partition/a`)).body,
     );
@@ -229,7 +229,7 @@ inBrowser('removing nodes below the replication factor warns that keys lose copi
     await green(page, left);
     await headline(
       page,
-      new RegExp(`^All 300 keys are readable, though each key has only ${left} of 3 replicas$`),
+      new RegExp(`^The 300 keys stored now are readable, though each key has only ${left} of 3 replicas$`),
     );
   }
   t.is(

@@ -84,7 +84,7 @@ inBrowser('is my data safe? the page says so while two nodes are paused, killed 
   await put(page, 'greeting', 'hello');
   await page.locator('[data-holders]', { hasText: `3 of ${SIZE} nodes have it` }).waitFor(PATIENCE);
   const safety = page.locator('[data-safety]');
-  await safety.getByText(/^(All \d+ keys are|The only key is) safe$/).waitFor(PATIENCE);
+  await safety.getByText(/^The \d+ keys? stored now (is|are) safe$/).waitFor(PATIENCE);
   const names = await cards(page, '[data-has-key="true"]').evaluateAll((found) =>
     found.map((card) => card.getAttribute('data-card')),
   );
@@ -105,7 +105,7 @@ inBrowser('is my data safe? the page says so while two nodes are paused, killed 
   );
   t.regex(
     (await page.locator('[data-outlook]').textContent()) ?? '',
-    /^Nothing is known to be lost.*readable again when/,
+    /^What is stored is readable again when/,
   );
   await page.locator('[data-action="get"]').click();
   const told = page.locator('[data-request-status]', { hasText: /^get greeting: / });
@@ -122,7 +122,7 @@ inBrowser('is my data safe? the page says so while two nodes are paused, killed 
   await page.getByRole('button', { name: `Kill n${second}` }).click();
   await page.locator('[data-confirm-button]').click();
   await green(page, SIZE);
-  await safety.getByText(/^(All \d+ keys are|The only key is) safe$/).waitFor(PATIENCE);
+  await safety.getByText(/^The \d+ keys? stored now (is|are) safe$/).waitFor(PATIENCE);
   await page.locator('[data-holders]', { hasText: `3 of ${SIZE} nodes have it` }).waitFor(PATIENCE);
   t.regex(
     (await page.locator('[data-hour]').getAttribute('aria-label')) ?? '',
@@ -218,7 +218,7 @@ inBrowser('a loss of keys in memory is announced and stays on the page, and its 
     await send('PUT', `${forgetful.controller}/kv/k${key}`, '{"value":1}');
   const { page } = await openAt(`${forgetful.controller}/`);
   const headline = (hasText: RegExp) => page.locator('[data-safety]', { hasText }).waitFor(PATIENCE);
-  await headline(/^All 30 keys are safe$/);
+  await headline(/^The 30 keys stored now are safe$/);
   await page.getByRole('button', { name: 'Kill n2' }).click();
   await page.locator('[data-confirm-dialog]', { hasText: 'the last copy' }).waitFor();
   await page.locator('[data-confirm-button]').click();

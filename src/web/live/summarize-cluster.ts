@@ -5,6 +5,7 @@
  * digest of their versions. A range can be read while a majority of its replicas is up. Its keys have all their
  * replicas if all digests are equal. Its count is exact if a majority agrees, since that has each acknowledged write.
  * Counts cannot show keys that are gone, so a loss comes from the controller, and precedes every other claim.
+ * The controller misses earlier losses, and a forced removal that is sent to a node. So all claims are about stored keys.
  */
 import { majorityOf } from '../../base/lib/numbers.ts';
 import { formatCount, joinWithAnd } from '../../base/lib/words.ts';
@@ -218,7 +219,7 @@ function judgeKeys(survey: Survey, wanted: number): Pick<ClusterSummary, 'headli
   const state = problems.length > 0 ? 'degraded' : 'unknown';
   if (survey.isCache)
     return { headline: `The cache holds ${isExact ? '' : 'about '}${total}${though}`, state };
-  const subject = describeAllKeys(sumKeys(ranges), isExact, survey);
+  const subject = describeStoredKeys(sumKeys(ranges), isExact);
   if (subject === undefined) return { headline: `There are no keys under /kv${though}`, state };
   return though === '' && !survey.hasLoss
     ? { headline: `${subject} safe`, state: 'safe' }
@@ -226,25 +227,20 @@ function judgeKeys(survey: Survey, wanted: number): Pick<ClusterSummary, 'headli
 }
 
 /** Returns undefined if there are none. */
-function describeAllKeys(count: number, isExact: boolean, { hasLoss }: Survey): string | undefined {
-  if (!isExact) return `About ${formatKeyCount(count)} ${count === 1 ? 'is' : 'are'}`;
-  if (count === 0) return undefined;
-  if (hasLoss) return `The ${formatKeyCount(count)} stored now ${count === 1 ? 'is' : 'are'}`;
-  return count === 1 ? 'The only key is' : `All ${formatKeyCount(count)} are`;
+function describeStoredKeys(count: number, isExact: boolean): string | undefined {
+  if (isExact && count === 0) return undefined;
+  return `${isExact ? 'The' : 'About'} ${formatKeyCount(count)} stored now ${count === 1 ? 'is' : 'are'}`;
 }
 
 /** Says whether data may be lost, and when it is readable again. */
 function describeOutlook(survey: Survey): string {
-  const { lost, silent, recovering, isCache, hasLoss, mayLackMajority, ranges } = survey;
+  const { lost, silent, recovering, isCache, mayLackMajority, ranges } = survey;
   const awaited = describeNodes([...silent, ...recovering], 'is back', 'are back');
   if (lost.length > 0) return `Writes that only ${formatNodeList(lost)} had may be lost.`;
   if (isCache)
     return 'A full node evicts its least recently used keys. A key that one replica has evicted soon gives 404.';
-  const noLoss = `Nothing ${hasLoss ? 'else ' : ''}is known to be lost.`;
-  if (mayLackMajority)
-    return `${noLoss} What ${hasLoss ? 'is stored' : 'cannot be read now'} is readable again when ${awaited}.`;
-  if (awaited.length > 0) return noLoss;
-  return ranges.every(({ isUnanimous }) => isUnanimous)
+  if (mayLackMajority) return `What is stored is readable again when ${awaited}.`;
+  return awaited.length > 0 || ranges.every(({ isUnanimous }) => isUnanimous)
     ? ''
     : 'Replicas differ during writes, and until a node has caught up.';
 }

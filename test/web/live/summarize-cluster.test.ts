@@ -117,18 +117,20 @@ test('each claim of the headline holds for all keys', (t) => {
   const kinds = new Set<string>();
   for (let seed = 1; seed <= CLUSTERS; seed += 1) {
     const { cluster, keys, wanted, flawPercent, isFlawless } = generate(seed);
-    const { header, headline: wholeHeadline, state } = summarizeCluster(cluster);
+    const { header, headline: wholeHeadline, outlook, state } = summarizeCluster(cluster);
     const headline = wholeHeadline.replace(/^Keys [a-z ]+ lost\. /, '');
     const check = (holds: boolean) => holds || t.fail(`seed ${seed}: ${header}; ${headline}`);
     const readableCount = keys.filter(({ isReadable }) => isReadable).length;
     const claimedCopies = Number(/(\d+)(?: of \d+)? replicas? of each/.exec(header)?.[1]);
-    const exactCount = /^(?:All|The cache holds|The) (\d+) /.exec(headline)?.[1];
+    const exactCount = /^(?:The cache holds|The) (\d+) /.exec(headline)?.[1];
     const [, unreadable, total] = /^About (\d+) of (\d+) keys? cannot/.exec(headline) ?? [];
     check(headline.includes('safe') === (state === 'safe'));
     if (state === 'safe') check(keys.every(({ copies }) => copies === claimedCopies && copies === wanted));
     if (/(is|are) (safe|readable)/.test(headline)) check(readableCount === keys.length);
     if (exactCount !== undefined) check(Number(exactCount) === readableCount);
-    if (headline.startsWith('The only key')) check(keys.length === 1);
+    // The controller misses some losses, so no claim is about more than the stored keys.
+    if (/(is|are) (safe|readable)/.test(headline)) check(headline.includes(' stored now '));
+    check(!/known to be lost/.test(outlook));
     if (headline.startsWith('There are no keys')) check(keys.length === 0);
     if (total !== undefined && flawPercent === 0)
       check(
@@ -140,9 +142,9 @@ test('each claim of the headline holds for all keys', (t) => {
     kinds.add(headline.replace(/[:,].*/, '').replace(/\d+/g, 'N'));
   }
   const wantedKinds = [
-    'All N keys are safe',
-    'All N keys are readable',
-    'About N keys are readable',
+    'The N keys stored now are safe',
+    'The N keys stored now are readable',
+    'About N keys stored now are readable',
     'About N of N keys cannot be read',
     'Some keys may not be readable',
     'It is not known whether all keys can be read',
@@ -167,8 +169,7 @@ test('a loss is always reported, and no node without its data is expected back',
     check(headline.startsWith('Keys were lost. ') === (losses[0]?.node_id === null));
     check(headline.startsWith('Keys may have been lost. ') === (losses[0]?.node_id === 9));
     check(outlook.includes('n9 was forced out') === (losses.at(-1)?.node_id === 9));
-    if (losses.length + goneIds.length > 0)
-      check(state !== 'safe' && !/safe|Nothing is known to be lost/.test(headline + outlook));
+    if (losses.length + goneIds.length > 0) check(state !== 'safe' && !/safe/.test(headline + outlook));
     if (goneIds.length > 0) check(!outlook.includes('readable again'));
     const isLostWith = (ids: readonly number[]) =>
       keys.some(({ holders }) => holders.length > 0 && holders.every((id) => ids.includes(id)));
@@ -214,7 +215,7 @@ test('nodes that do not reply are no loss of data, and nodes that are gone for g
       update: { ...update, nodes },
       statuses: new Map(answering.map((id) => self(id, answering))),
     }).outlook;
-  t.is(describe(update.nodes, 1, 3), 'Nothing is known to be lost.');
-  t.regex(describe(update.nodes, 1), /^Nothing is known to be lost\. .* again when n2 and n3 are back\.$/);
+  t.is(describe(update.nodes, 1, 3), '');
+  t.is(describe(update.nodes, 1), 'What is stored is readable again when n2 and n3 are back.');
   t.is(describe(update.nodes.slice(0, 2), 1), 'Writes that only n3 had may be lost.');
 });
