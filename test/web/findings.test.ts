@@ -76,6 +76,12 @@ for (const [verdict, file, change] of [
   ['holds', 'create.conf', { at: 160, pause: 'n1' }],
   ['holds', 'read.conf', { at: 160, operation: { delete: '0FsU9' } }],
   ['holds', 'read.conf', { at: 160, operation: { update: '0FsU9', value: 'new' } }],
+  ['holds', 'singlefailure.conf', { at: 699, crash: 'n1' }],
+  [
+    'undecided',
+    'clock/what-has-ended-is-not-read-after-a-restart.yaml',
+    { at: 550, operation: { update: 'plain', value: 'new' } },
+  ],
   ['broken', 'museum/a-slow-clock-loses-writes.yaml', { at: 1, slow: 'n1', by: 1 }],
 ] as const)
   test(`a fork and its file have the same verdict: ${verdict} for ${file} with ${JSON.stringify(change)}`, (t) => {
@@ -87,8 +93,9 @@ for (const [verdict, file, change] of [
   });
 
 test('a fork names a read that its crashes allow to miss a write, and what it has not checked', (t) => {
-  const { rows } = opened('read.conf', [{ at: 160, slow: 'n5', by: 10 }]).playback.outcome;
-  t.regex(rows[0].seen, /^the read of 0FsU9 at tick 275 missed an acknowledged write.*; not checked: /);
+  const { rows, why } = opened('read.conf', [{ at: 160, slow: 'n5', by: 10 }]).playback.outcome;
+  t.regex(rows[0].seen, /^the read of 0FsU9 at tick 275 missed an acknowledged write/);
+  t.regex(why, /Not checked: which operations succeed/);
 });
 
 test('without fixed values, a read fails that misses a write although no replica has crashed', (t) => {
@@ -100,7 +107,7 @@ faults:
   - { at: 150, operation: { create: k, value: v, by: n1 } }
   - { at: 200, operation: { read: k, by: n4 } }
 end: 300
-expect: { expected-reads: unchecked }`;
+expect: { quorum-reads: holds, expected-reads: unchecked }`;
   const { outcome } = session.open({ file: 'a.yaml', text, seed: 1, changes: [] }).film;
   t.is(outcome.verdict, 'broken');
   t.regex(outcome.rows[0].why, /\(read of k\) answered not-found/);

@@ -10,16 +10,15 @@ import {
   REQUIRED_STORE_CHECKERS,
   UNCHECKED,
 } from '../../sim/scenario/expectation.ts';
-import { runsStore } from '../../sim/scenario/own-node.ts';
-import { isUnchecked, listPromises } from '../../sim/scenario/promises.ts';
+import { listPromises } from '../../sim/scenario/promises.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { SERVICES_PLACEHOLDER } from '../../sim/scenario/services.ts';
 import { findAtomicWorkload } from '../../sim/scenario/workload.ts';
-import { expectedAnswers, expectedReads } from './checker-table.ts';
 import { judgeFutileActions } from './recovery/count-actions.ts';
 import { judgePanics } from './recovery/judge-panics.ts';
 import { judgeLoad } from './recovery/judge-workload.ts';
 import { runsMaelstrom } from './scenario-kind.ts';
+import { expectedAnswers, expectedReads } from './stated-results.ts';
 
 /** These mean something even if the workload cannot read what it writes. */
 const CHECKERS_WITHOUT_VALUES: readonly CheckerName[] = ['workload', 'no-panic', 'fully-simulated', 'always'];
@@ -77,9 +76,6 @@ function listRequiredCheckers(
   if (protocol?.file === SERVICES_PLACEHOLDER && (hasAssertions || !hasOtherJudge))
     checkers.push(...REQUIRED_SERVICE_CHECKERS);
   if (expectedReads(scenario).size > 0) checkers.push('expected-reads');
-  // Without fixed values, as in a fork of a classic testcase, reads are compared with the writes of the run.
-  if (scenario.profile === 'classic' && runsStore(scenario) && isUnchecked(scenario, 'expected-reads'))
-    checkers.push('quorum-reads');
   if (expectedAnswers(scenario).size > 0) checkers.push('expected-answers');
   if (ownChecker !== undefined) checkers.push(ownChecker);
   // Some of the store's checkers do not apply to a custom protocol.

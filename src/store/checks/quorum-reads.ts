@@ -24,20 +24,17 @@ export function checkQuorumReads(
   };
   const options = { countsRefusals: isOnlyJudge, byValues: isOnlyJudge };
   const { reads, stale } = measureStaleness(trace, { ...options, mayBeLost });
-  const limits = isOnlyJudge
-    ? '; not checked: which operations succeed, membership, and the final copies'
-    : '';
-  const seen = formatCount(reads, 'read') + limits;
+  const seen = formatCount(reads, 'read');
   if (stale[0] !== undefined) return { verdict: broken(createStaleWitness(stale[0])), seen };
   const [excused] = isOnlyJudge ? measureStaleness(trace, options).stale : [];
   const requests = [...trace.requests.values()];
   const hasEvidence = reads > 0 || (isOnlyJudge && !requests.some(isRead) && requests.some(hasSucceeded));
-  if (!hasEvidence) return { verdict: vacuous(`no read was answered${limits}`), seen };
+  if (!hasEvidence) return { verdict: vacuous('no read was answered'), seen };
   if (excused === undefined) return { verdict: holds, seen };
   const { tick, operation } = must(excused.read.requested[0], 'a request').event;
   const miss = `the ${operation.kind} of ${operation.key} at tick ${tick} missed an acknowledged write`;
   return {
-    verdict: undecided(`${miss}, as it may once a quorum of that write's replicas has failed${limits}`),
+    verdict: undecided(`${miss}, as it may once a quorum of that write's replicas has failed`),
     seen,
   };
 }

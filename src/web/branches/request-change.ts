@@ -1,6 +1,5 @@
 import type { ScenarioChange } from '../../runner/report/recording/change.ts';
 import type { Playback } from '../../runner/report/recording/playback.ts';
-import { FIRST_PROBE_ID } from '../../sim/scenario/workload.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 
 export const REQUEST_VERBS = ['create', 'read', 'update', 'delete', 'put'] as const;
@@ -22,16 +21,11 @@ export function takesValue(verb: NodeRequest['verb']): boolean {
   return verb !== 'read' && verb !== 'delete';
 }
 
-/**
- * Returns a change that adds a request to a run. A low request ID would renumber the requests of the workload,
- * and so change the run before the tick `at`.
- */
 export function createRequestChange(
-  { operations, outcome }: Playback,
+  { outcome }: Playback,
   at: number,
   { nodeId, verb, key, value }: NodeRequest,
 ): ScenarioChange {
-  const request = operations.reduce((free, used) => Math.max(free, used.request + 1), FIRST_PROBE_ID);
   const by = `n${hostNumber(nodeId, outcome.hosts)}`;
-  return { at, operation: { [verb]: key, ...(takesValue(verb) && { value }), by, request } };
+  return { at, operation: { [verb]: key, ...(takesValue(verb) && { value }), by } };
 }

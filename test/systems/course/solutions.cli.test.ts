@@ -182,6 +182,7 @@ test('a fork of a membership testcase judges the removals of a solution, which m
     writeFileSync(file, readFileSync(file, 'utf8').replace(before, after));
     const scenario = loadTestcase(join(testcases, 'singlefailure.conf'), { protocol }).build(1);
     const fork = changeScenario(scenario, [{ at: 630, crash: 'n1' }]);
+    t.true(fork.endTick > 930);
     t.is(playScenario(fork).playback.outcome.verdict, verdict, after);
   }
 });

@@ -32,5 +32,5 @@ export function buildScenario(
   };
   const { build, baselineNeeds } = readTestcase(text, file, readScenarioFile);
   const baseline = baselineNeeds && served?.measure((runSeed) => addProgram(build(runSeed)), baselineNeeds);
-  return addProgram(changeScenario(build(seed, baseline), changes));
+  return changeScenario(addProgram(build(seed, baseline)), changes);
 }

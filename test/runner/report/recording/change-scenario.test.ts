@@ -20,6 +20,28 @@ for (const nodes of [10, 26, 1001])
     t.is(fork.acts.length, scenario.acts.length + 1);
   });
 
+test('a fork lasts until its last crash must have been noticed', (t) => {
+  const scenario = loadTestcase(join(testcases, 'singlefailure.conf'), {}).build(1);
+  const { rows } = playScenario(changeScenario(scenario, [{ at: 699, crash: 'n1' }])).playback.outcome;
+  // Each of the 8 survivors removes both nodes.
+  t.regex(rows[0].seen, /^16 removals/);
+});
+
+test('the saved file of a fork can be forked again', (t) => {
+  const change = { at: 160, operation: { read: 'k' } };
+  const fork = changeScenario(loadTestcase(join(testcases, 'create.conf'), {}).build(1), [change]);
+  t.is(changeScenario(fork, [change]).acts.length, fork.acts.length + 1);
+});
+
+for (const file of ['swarm/bank.yaml', 'consistency/no-increment-is-lost.yaml'])
+  test(`a fork of ${file} may read, but not write over its workload`, (t) => {
+    const scenario = loadTestcase(join(testcases, file), {}).build(1);
+    t.notThrows(() => changeScenario(scenario, [{ at: 600, operation: { read: 'k0' } }]));
+    t.throws(() => changeScenario(scenario, [{ at: 600, operation: { put: 'k0', value: '0' } }]), {
+      message: /a write would disturb/,
+    });
+  });
+
 test('a fork in which no read is answered does not pass by its writes', (t) => {
   const protocol = writeNode(t, [
     ['=> coordinator.begin(request', "=> operation.kind === 'read' || coordinator.begin(request"],
