@@ -46,7 +46,7 @@ inBrowser('a fork that cures a failure which no client sees says so', async (t) 
   await page.getByRole('button', { name: 'Lessons' }).click();
   await page.getByRole('button', { name: 'A resurrected delete' }).click();
   await page.getByRole('button', { name: 'What if nothing had gone wrong?' }).click();
-  t.regex(await page.locator('h1', { hasText: 'as before' }).innerText(), /The failure is gone/);
+  t.regex(await page.locator('h1', { hasText: 'as before' }).innerText(), /: The failure is gone/);
   await page.close();
 });
 

@@ -1,6 +1,6 @@
 /** Combines the checkers and the points of a run into the one verdict that decides its exit status. */
 import type { PointsTable } from '../../check/points-table.ts';
-import type { JudgedRun } from './judge.ts';
+import type { JudgedRow, JudgedRun } from './judge.ts';
 import type { RunFacts } from './simulate.ts';
 
 export type Verdict = 'holds' | 'broken' | 'undecided';
@@ -23,4 +23,10 @@ export function getScenarioVerdict({ met, facts }: JudgedRun, points: PointsTabl
   const pointsVerdict = points === undefined ? 'holds' : getPointsVerdict(points);
   if (met === 'no' || pointsVerdict === 'broken' || facts?.violations.length) return 'broken';
   return met === 'yes' ? pointsVerdict : 'undecided';
+}
+
+/** Formats a checker's verdict, and says so if the testcase expects a failure. */
+export function formatCheckerResult({ verdict, wanted }: Pick<JudgedRow, 'verdict' | 'wanted'>): string {
+  if (wanted !== 'broken' || verdict === 'undecided') return VERDICT_NAMES[verdict];
+  return verdict === 'broken' ? 'failed as expected' : 'passed unexpectedly';
 }

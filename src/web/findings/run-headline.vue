@@ -12,7 +12,7 @@ import { usePlayer } from '../player/player.ts';
 import { speedToFollow } from '../player/speeds.ts';
 import LegibleText from '../style/legible-text.vue';
 import { describeMovedFaults } from '../world/fault-intervals.ts';
-import { describeUnmetExpectations } from './unmet-expectations.ts';
+import { describeFork } from './fork-headline.ts';
 
 const props = defineProps<{ branch: Branch; getLink: () => Promise<string> }>();
 
@@ -21,20 +21,10 @@ const { outcome, comparison, selectedFinding, findingsInOrder } = player;
 const movedFaults = computed(
   () => props.branch.parent && describeMovedFaults(props.branch.parent.playback, props.branch.playback),
 );
-const hasBrokenCheck = ({ findings }: Branch): boolean => findings.some(({ row }) => row !== undefined);
-/** What the current fork does to clients; undefined for the original run. */
 const forkEffect = computed(() => {
-  const effect = comparison.value && describeComparison(comparison.value);
-  if (effect !== '') return effect;
-  const finding = selectedFinding.value;
-  if (props.branch.parent && hasBrokenCheck(props.branch.parent) && !hasBrokenCheck(props.branch))
-    return 'The failure is gone, although every operation ends as before';
-  if (finding === undefined || finding.isLostKey || finding.to < props.branch.forkedAt)
-    return props.branch.playback.operations.length > 0
-      ? 'Every operation ends as before'
-      : props.branch.survival;
-  const remains = props.branch.parent?.findings.some(({ what }) => what === finding.what);
-  return remains && !movedFaults.value ? `The failure remains. ${finding.what}` : finding.what;
+  const { branch } = props;
+  const effect = comparison.value ? describeComparison(comparison.value) : '';
+  return branch.parent && describeFork(branch, branch.parent, effect, selectedFinding.value);
 });
 
 /** A note that the selected failure is expected, since some testcases demonstrate a failure on purpose. */
@@ -53,7 +43,6 @@ const damage = computed(() => {
   const isFinding = !props.branch.parent && props.branch.findings.some(({ steps }) => steps);
   return formatDamage(facts && isFinding ? { ...facts, violations: [] } : facts);
 });
-const unmetExpectations = computed(() => outcome.value && describeUnmetExpectations(outcome.value));
 
 /** The lead-in and lead-out when replaying a failure. */
 const TICKS_BEFORE = 6;
@@ -99,7 +88,7 @@ async function forkWithoutCause() {
         <LegibleText class="what" :text="selectedFinding.what" />
         <template v-if="selectedFinding.why">: <LegibleText class="why" :text="selectedFinding.why" /></template>
       </template>
-      <LegibleText v-else :text="unmetExpectations ?? (damage ? '' : branch.survival)" />
+      <LegibleText v-else-if="!damage || outcome?.verdict !== 'holds'" :text="branch.survival" />
     </h1>
     <p v-if="movedFaults" class="small moved" data-moved-faults><LegibleText :text="movedFaults" /></p>
     <div class="buttons">

@@ -3,9 +3,9 @@
 // the verdict of each checker. `seen` says what a criterion or checker observed.
 
 import type { RunOutcome, VerdictRow } from '../../runner/report/recording/playback.ts';
-import { formatCheckerResult } from '../../runner/report/terminal/verdicts.ts';
 import { formatFacts, formatFactWarnings } from '../../runner/run/format-facts.ts';
 import { withoutIdleRows } from '../../runner/run/idle-rows.ts';
+import { formatCheckerResult } from '../../runner/run/verdict.ts';
 import LegibleText from '../style/legible-text.vue';
 
 defineProps<{ outcome: RunOutcome }>();

@@ -5,13 +5,13 @@
 
 import { getOrAdd } from '../../../check/collections.ts';
 import type { Recording } from '../../explain/recording.ts';
-import { describeSurvival } from '../../explain/survival.ts';
 import { createWording } from '../../run/create-wording.ts';
 import { describeEvent } from '../../run/trace.ts';
 import { findFailures } from './find-failures.ts';
 import { explainFinding } from './finding-story.ts';
 import { convertRecording, type PlayedRun } from './played-run.ts';
 import type { RecordedRun } from './recorded-run.ts';
+import { describeSurvival } from './survival.ts';
 
 /** Limits how many failures get a story (a step-by-step explanation), as each scans the whole trace. */
 const MAX_SCANNED_EVENTS = 4_000_000;
@@ -41,14 +41,13 @@ export function describeFindings(
   run = convertWithEvents(recording),
 ): Pick<RecordedRun, 'findings' | 'stories'> {
   const findings = findFailures(run);
-  const isChecked = recording.judged.rows.length > 0 || recording.points !== undefined;
   const maxStories = Math.max(1, Math.floor(MAX_SCANNED_EVENTS / Math.max(1, recording.events.length)));
   const stories = findings.slice(0, maxStories).flatMap((finding) => explainFinding(run, finding) ?? []);
   return {
     findings: {
       // The events that prove a failure are left out, since the stories already describe them.
       findings: findings.map(({ events: _, ...finding }) => finding),
-      survival: describeSurvival(run.trace, run.playback.worldEvents, isChecked),
+      survival: describeSurvival(run),
     },
     stories,
   };

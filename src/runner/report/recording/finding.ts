@@ -39,6 +39,6 @@ export interface Finding {
 export interface RunFindings {
   /** Unexpected violations, expected ones, lost keys, then failed operations. Only explaining needs their events. */
   readonly findings: readonly Omit<Finding, 'events'>[];
-  /** A sentence about the faults that the run survived, shown if there are no findings. */
+  /** Why the run has not passed, or else the faults that it survived. It is shown if there are no findings. */
   readonly survival: string;
 }

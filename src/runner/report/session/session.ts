@@ -5,7 +5,6 @@ import { EventReader } from '../../../check/formats/event-reader.ts';
 import { judgeEvents } from '../../../check/judge-events.ts';
 import type { TraceEvent } from '../../../sim/trace/event.ts';
 import type { Story } from '../../explain/story.ts';
-import { describeSurvival } from '../../explain/survival.ts';
 import { formatScenario } from '../../open/parse/format-scenario.ts';
 import { simulateHostState } from '../../run/host-state.ts';
 import { simulate } from '../../run/simulate.ts';
@@ -20,6 +19,7 @@ import {
   formatVisibleVersion,
   simulateStoredRecords,
 } from '../recording/stored-records.ts';
+import { describeSurvival } from '../recording/survival.ts';
 import { createHistoryReport, type HistoryReport } from '../terminal/history-report.ts';
 import { buildScenario, type ServedCode } from './build-scenario.ts';
 import { type CopySample, sampleCopies } from './sample-copies.ts';
@@ -88,7 +88,7 @@ export class Session implements Simulator {
     const playedRun = this.#getRun(runId);
     // Omit each finding's events, which the page does not need. `survival` is the headline if nothing failed.
     const findings = this.#getCachedFindings(playedRun).map(({ events: _, ...finding }) => finding);
-    return { findings, survival: describeSurvival(playedRun.trace, playedRun.playback.worldEvents) };
+    return { findings, survival: describeSurvival(playedRun) };
   }
 
   explainFinding(runId: number, findingIndex: number): Story | undefined {

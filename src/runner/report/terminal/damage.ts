@@ -1,6 +1,7 @@
 import { formatCount } from '../../../base/lib/words.ts';
 import { formatFactWarnings } from '../../run/format-facts.ts';
 import type { RunFacts } from '../../run/simulate.ts';
+import type { RunOutcome } from '../recording/playback.ts';
 import { type JudgedOutcome, labelVerdict, type VerdictLabel } from './verdict-label.ts';
 
 /** Names lost keys and a split group for the badge. They need not fail a run, so its verdict can hide them. */
@@ -16,7 +17,7 @@ function listDamage(facts: RunFacts | undefined): readonly string[] {
 /** Puts that damage before the verdict. A pass with damage has a style of its own, which is not green. */
 export function createBadge(
   outcome: JudgedOutcome & { readonly facts?: RunFacts | undefined },
-  originalRun?: JudgedOutcome,
+  originalRun?: RunOutcome,
 ): { readonly style: VerdictLabel['style'] | 'damaged'; readonly text: string } {
   const { style, text } = labelVerdict(outcome, originalRun);
   const damage = listDamage(outcome.facts);

@@ -1,10 +1,15 @@
+import { isMissed } from '../../../check/points-table.ts';
+import { withoutIdleRows } from '../../run/idle-rows.ts';
 import type { JudgedRow } from '../../run/judge.ts';
 import { VERDICT_NAMES, type Verdict } from '../../run/verdict.ts';
+import type { RunOutcome } from '../recording/playback.ts';
 
 /** A run's verdict, and for each checker the expected verdict (`wanted`) and whether it was `met`. */
 export interface JudgedOutcome {
   readonly verdict: Verdict;
-  readonly rows: readonly (Pick<JudgedRow, 'wanted' | 'verdict' | 'met'> & { readonly checker?: string })[];
+  readonly rows: readonly (Pick<JudgedRow, 'wanted' | 'verdict' | 'met' | 'seen' | 'vacuous'> & {
+    readonly checker?: string;
+  })[];
 }
 
 /**
@@ -22,15 +27,32 @@ export interface VerdictLabel {
  * changes) with the same failure has `broken`.
  * @param originalRun for a fork, the outcome of the run that it changes
  */
-export function labelVerdict({ verdict, rows }: JudgedOutcome, originalRun?: JudgedOutcome): VerdictLabel {
+export function labelVerdict({ verdict, rows }: JudgedOutcome, originalRun?: RunOutcome): VerdictLabel {
   if (verdict === 'holds' && rows.some(isIntendedFailure))
     return { style: 'intended', text: 'fails as intended' };
   const intendedCheckers = (originalRun?.rows ?? []).filter(isIntendedFailure).map(({ checker }) => checker);
   const unmetCheckers = rows.filter(({ met }) => !met).map(({ checker }) => checker);
   const failsLikeOriginal =
-    unmetCheckers.length > 0 && unmetCheckers.every((checker) => intendedCheckers.includes(checker));
+    unmetCheckers.length > 0 &&
+    unmetCheckers.every((checker) => intendedCheckers.some((one) => one === checker));
   if (verdict === 'broken' && failsLikeOriginal) return { style: 'intended', text: 'still fails' };
-  return { style: verdict, text: VERDICT_NAMES[verdict] };
+  const isInDoubt =
+    verdict === 'holds' && originalRun && findUncheckedFailure(originalRun, { verdict, rows });
+  const style = isInDoubt ? 'undecided' : verdict;
+  return { style, text: VERDICT_NAMES[style] };
+}
+
+/** Says why a fork cannot tell whether a failure of an earlier run is gone. Only the check that failed can. */
+export function findUncheckedFailure(earlier: RunOutcome, fork: JudgedOutcome): string | undefined {
+  if (earlier.points?.rows.some(isMissed)) return 'a changed run gets no points';
+  if (earlier.facts?.violations.length) return 'the state of a changed run is not checked';
+  for (const { checker } of earlier.rows.filter(({ verdict }) => verdict === 'broken')) {
+    const rows = withoutIdleRows(fork.rows).filter((row) => row.checker === checker);
+    if (rows.length === 0) return `${checker} has checked nothing in this run`;
+    const undecided = rows.find(({ verdict }) => verdict === 'undecided');
+    if (undecided) return `${undecided.seen} (${checker})`;
+  }
+  return undefined;
 }
 
 function isIntendedFailure({ wanted, met }: JudgedOutcome['rows'][number]): boolean {

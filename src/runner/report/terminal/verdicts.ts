@@ -1,6 +1,6 @@
 import { NODE_WORDING, type Wording } from '../../../sim/trace/format/wording.ts';
 import type { JudgedRow } from '../../run/judge.ts';
-import { VERDICT_NAMES } from '../../run/verdict.ts';
+import { formatCheckerResult } from '../../run/verdict.ts';
 import { formatEvent } from './events.ts';
 import type { Paint } from './paint.ts';
 import { createStatusCell, formatTable, INDENT_CELL } from './table.ts';
@@ -70,10 +70,4 @@ function formatUnmetExpectation(row: JudgedRow, paint: Paint, wording: Wording):
     ...events.flatMap((event) => formatEvent(event, paint, wording)).map((line) => `    ${line}`),
     ...(omittedCount > 0 ? [`    … and ${omittedCount} more, in result.json`] : []),
   ];
-}
-
-/** Formats a checker's verdict, and says so if the testcase expects a failure. */
-export function formatCheckerResult({ verdict, wanted }: Pick<JudgedRow, 'verdict' | 'wanted'>): string {
-  if (wanted !== 'broken' || verdict === 'undecided') return VERDICT_NAMES[verdict];
-  return verdict === 'broken' ? 'failed as expected' : 'passed unexpectedly';
 }
