@@ -95,7 +95,7 @@ for (const [verdict, file, change] of [
 test('a fork names a read that its crashes allow to miss a write, and what it has not checked', (t) => {
   const { rows, why } = opened('read.conf', [{ at: 160, slow: 'n5', by: 10 }]).playback.outcome;
   t.regex(rows[0].seen, /^the read of 0FsU9 at tick 275 missed an acknowledged write/);
-  t.regex(why, /Not checked: which operations succeed/);
+  t.regex(why, /ignore the joins, which operations succeed/);
 });
 
 test('without fixed values, a read fails that misses a write although no replica has crashed', (t) => {
