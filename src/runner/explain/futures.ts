@@ -98,7 +98,8 @@ function findSteepestRise(odds: readonly FailureOdds[], distance: number): Rise 
 function isSignificant(rise: Rise): boolean {
   const failed = rise.before.failed + rise.after.failed;
   const variance = failed * (1 - failed / (2 * rise.after.futures));
-  return getIncrease(rise) ** 2 >= 4 * variance;
+  const increase = getIncrease(rise);
+  return increase * increase >= 4 * variance;
 }
 
 function getIncrease({ before, after }: Rise): number {
