@@ -43,3 +43,23 @@ test.serial('an unresponsive node is tried last until the other nodes have detec
     clock.mock.restore();
   }
 });
+
+test.serial('the empty layout of a joining node does not replace the known nodes', async (t) => {
+  const empty = { hash_seed: 1, addresses: [], away: [], tokens: [], owners: [] };
+  const full = { ...empty, cluster_id: 'c', addresses: [FIRST, SECOND], tokens: [0], owners: [1] };
+  let joining = '';
+  const fetchMap = async (address: string) =>
+    ({
+      kind: 'answered',
+      answer: { status: 200, body: address === joining ? empty : full },
+    }) as AttemptResult;
+  const ring = new RingMap([FIRST], fetchMap, () => {});
+  await ring.refresh();
+  joining = FIRST;
+  // The nodes are asked in turn.
+  for (const _ of [FIRST, SECOND]) {
+    ring.markOutdated();
+    await ring.refresh();
+    t.deepEqual(ring.addresses(), [FIRST, SECOND]);
+  }
+});
