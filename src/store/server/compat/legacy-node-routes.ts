@@ -4,7 +4,7 @@ import { QueryParameters } from '../rest/parameters.ts';
 import { Problem } from '../rest/problem.ts';
 import type { HttpReply } from '../rest/reply.ts';
 import type { LegacyReply } from '../rest/router.ts';
-import { dumpRecords } from '../rest/status-routes.ts';
+import { dumpRecords, requireCore } from '../rest/status-routes.ts';
 import type { RequestQueue } from '../runtime/request-queue.ts';
 import { requireKey, requireParameter } from './legacy-request.ts';
 
@@ -22,7 +22,7 @@ export function handleLegacyNodeRoute(
     case '/setKey':
       return handleKeyRoute(node.requestQueue, path, new QueryParameters(query, 'any'));
     case '/getData':
-      return { pieces: dumpRecords(node) };
+      return { pieces: dumpRecords(requireCore(node)) };
     // Older controllers call this to shrink the cluster: the node hands over its keys and exits.
     case '/pop':
       return ringChanges.leave();

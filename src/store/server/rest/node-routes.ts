@@ -43,7 +43,10 @@ export interface NodeContext extends KeyContext, AtomicContext {
   readonly ringChanges: RingChanges;
 }
 
-const RING_RESPONSES = { 200: jsonResponse('The ring'), 503: problemResponse('The ring is not known yet') };
+const RING_RESPONSES = {
+  200: jsonResponse('The ring; `epoch` is null until the node knows it'),
+  503: problemResponse('At a controller: no node is up'),
+};
 const CHANGE_RESPONSES = {
   202: jsonResponse('Accepted; /ring shows when it is done'),
   409: problemResponse('The state of the ring does not allow it'),
@@ -113,10 +116,10 @@ export const NODE_ROUTES: Readonly<Record<string, Route<NodeContext>>> = {
         'maximum number of keys; 100 by default if `key` is given',
       ),
     ],
+    responses: { 200: jsonResponse('The records'), 503: problemResponse('They are not loaded yet') },
     handle: ({ node }, { query, response }) => {
       const filter = query === '' ? undefined : new QueryParameters(query, ['key', 'limit']);
-      if (filter !== undefined) requireCore(node);
-      return sendPieces(response, dumpRecords(node, filter));
+      return sendPieces(response, dumpRecords(requireCore(node), filter));
     },
   },
   'GET /debug/keys': {

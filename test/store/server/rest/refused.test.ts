@@ -2,6 +2,7 @@ import { request } from 'node:http';
 import test from 'ava';
 import { send } from '../clients.ts';
 import { openLoneServer } from '../lone-server.ts';
+import { freePorts } from '../running.ts';
 import { StoreClient } from '../store-client.ts';
 
 const DEEP = '['.repeat(100_000) + ']'.repeat(100_000);
@@ -24,11 +25,25 @@ test.serial('a value that could not be stored exactly is refused, over HTTP and 
     t.is(refused.status, 'INVALID_ARGUMENT');
     t.regex(refused.why, why);
   }
+  t.like(await store.call('Put', { key: 'k', value: '1,"value":2' }), { status: 'INVALID_ARGUMENT' });
   t.is(await putBytes(url, Buffer.from('{"value":"é"}', 'latin1')), 400);
   t.is((await send('GET', url)).status, 404);
   t.is((await send('PUT', url, '{"value":"\ufffd é"}')).status, 200);
   t.regex((await send('GET', url)).body, /"\ufffd é"/);
 });
+
+test.serial(
+  'a node that has not loaded its records refuses a dump, and does not show an empty one',
+  async (t) => {
+    const { address } = await openLoneServer(t, {
+      join: `127.0.0.1:${await freePorts(1)}`,
+      joinOnly: true,
+      compat: true,
+    });
+    for (const path of ['/debug/dump', '/debug/dump?limit=1', '/getData'])
+      t.is((await send('GET', `http://${address}${path}`)).status, 503, path);
+  },
+);
 
 test.serial('the deepest value is returned whole, on every version of Node', async (t) => {
   const { address } = await openLoneServer(t);
