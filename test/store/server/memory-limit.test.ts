@@ -31,7 +31,7 @@ async function fill(address: string): Promise<{ written: readonly string[]; stat
 test('a node without memory refuses only writes that add data, and restarts with all its data', async (t) => {
   const address = `127.0.0.1:${await freePorts(1)}`;
   const args = ['serve', '--listen', address, '--replicas', '1', '--data', join(temporaryFolder(t), 'n1')];
-  // With this heap, a node has memory for 16 MB of data by default.
+  // With this heap, a node has memory for 24 MB of data by default.
   const environment = { NODE_OPTIONS: '--max-old-space-size=80' };
   const start = async () => {
     const node = new Running(args, environment);
@@ -148,7 +148,10 @@ test('a --max-memory that fits only with the young generation starts, with a war
   });
   t.teardown(() => node.stop('SIGKILL'));
   await node.says('listening');
-  t.regex(node.output, /--max-memory exceeds the 32 MB that the heap of Node allows/);
+  t.regex(
+    node.output,
+    /--max-memory exceeds the 24 MB that the heap of Node allows.*--max-old-space-size=260/,
+  );
 });
 
 test('a node with a small heap refuses a megabyte of nested lists', async (t) => {
