@@ -39,7 +39,7 @@ for (const [index, name] of NAMES.entries()) {
     // All commands quote in the same way, so only the soak tries each with each name.
     for (const args of commands.filter((_, nth) => IS_SOAK || nth === index % commands.length)) {
       const output = run(...args);
-      const [, command = ''] = /\n +reproduce +(\S.*?--seed \d+)\n/s.exec(output) ?? [];
+      const [, command = ''] = /\n +reproduce +(\S.*?--seed \d+(?: --futures 0)?)\n/s.exec(output) ?? [];
       t.regex(runShell(`${command} 2>&1`, folder), /^\S+ {2}a register is linearizable/, output);
     }
   });
