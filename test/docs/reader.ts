@@ -41,7 +41,7 @@ export class Reader {
     mkdirSync(join(packages, '.bin'), { recursive: true });
     symlinkSync(application, join(packages, '.bin/orrery'));
     symlinkSync(repositoryRoot, join(packages, 'orrery-sim'));
-    for (const name of ['express', 'ioredis', 'node-sqlite3-wasm', 'pg'])
+    for (const name of ['express', 'ioredis', 'pg'])
       symlinkSync(join(repositoryRoot, 'node_modules', name), join(packages, name));
     symlinkSync(application, join(folder, 'Application'));
     cpSync(testcases, join(folder, 'testcases'), { recursive: true });

@@ -9,7 +9,7 @@ test('the package installs beside ioredis 5, and --queue gets its own version by
   t.teardown(() => installed.remove());
   const startWorker = (): string => installed.run(['worker', '--queue', 'redis://127.0.0.1:1']).stderr;
   const message = startWorker();
-  t.regex(message, /--queue needs ioredis \^6\S+ \(found 5\./);
+  t.regex(message, /--queue needs ioredis 6\.0\.0 to 6\.x \(found 5\./);
   const [command] = /npm install .*/.exec(message) ?? [];
   execSync(`${command} --no-audit --no-fund --silent`, { cwd: installed.folder, env: NPM_ENVIRONMENT });
   t.regex(startWorker(), /cannot connect to Redis/);

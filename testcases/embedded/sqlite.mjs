@@ -1,12 +1,8 @@
-// A library under test: SQLite with a write-ahead log, from the package node-sqlite3-wasm.
-import { rmSync } from 'node:fs';
-import sqlite from 'node-sqlite3-wasm';
+// A library under test: SQLite with a write-ahead log.
+import { DatabaseSync } from 'node:sqlite';
 import { serve } from './serve.mjs';
 
-// The package locks a database by creating this folder, which a crash leaves behind.
-rmSync('data.db.lock', { recursive: true, force: true });
-
-const db = new sqlite.Database('data.db');
+const db = new DatabaseSync('data.db');
 db.exec(`
   PRAGMA locking_mode = EXCLUSIVE;
   PRAGMA journal_mode = WAL;
@@ -15,6 +11,6 @@ db.exec(`
 `);
 
 serve({
-  put: (key, value) => db.run('REPLACE INTO pairs VALUES (?, ?)', [key, value]),
-  read: (key) => db.get('SELECT value FROM pairs WHERE key = ?', [key])?.value,
+  put: (key, value) => db.prepare('REPLACE INTO pairs VALUES (?, ?)').run(key, value),
+  read: (key) => db.prepare('SELECT value FROM pairs WHERE key = ?').get(key)?.value,
 });

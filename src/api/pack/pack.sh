@@ -10,5 +10,5 @@ npm pack --ignore-scripts --silent --pack-destination "$temporary" >/dev/null
 tar -xzf "$temporary"/*.tgz -C "$temporary"
 cd "$temporary/package"
 node "$scripts/replace-source-links.mjs"
-npm pkg delete scripts
+npm pkg delete scripts workspaces
 npm pack --silent --pack-destination "$destination"

@@ -33,7 +33,7 @@ export function isCheckout(): boolean {
 /** Returns the command that installs packages where this program finds them, from any working directory. */
 export function formatInstallCommand(packages: string): string {
   const project = findInstallingFolder();
-  if (project === undefined) return `npm ci --prefix ${quotePath(INSTALL_ROOT)}`;
+  if (project === undefined) return `npm ci --workspaces --prefix ${quotePath(INSTALL_ROOT)}`;
   // The folder of global packages has no package.json.
   if (!existsSync(join(project, 'package.json'))) return `npm install --global ${packages}`;
   // npm cannot change a `node_modules` that pnpm has laid out.

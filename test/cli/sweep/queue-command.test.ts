@@ -123,6 +123,9 @@ test('a queue with a wrong URL, without Redis or without its packages is refused
   });
   const [status] = (await once(bare, 'close')) as [number];
   t.is(status, 3);
-  t.is(message, `--queue needs packages that are not installed: npm ci --prefix ${realpathSync(folder)}\n`);
+  t.is(
+    message,
+    `--queue needs packages that are not installed: npm ci --workspaces --prefix ${realpathSync(folder)}\n`,
+  );
   t.false(existsSync(join(folder, 'out')));
 });

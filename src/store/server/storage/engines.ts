@@ -5,7 +5,7 @@ import { LogFileEngine } from './log-files.ts';
 /** Loads the class of each engine. Engines other than the default are imported lazily. */
 export const ENGINES: Readonly<Record<StorageName, () => Promise<new (folder: string) => Engine>>> = {
   log: async () => LogFileEngine,
-  lmdb: async () => (await importOptional(() => import('./lmdb.ts'), '--storage lmdb', 'lmdb')).LmdbEngine,
+  lmdb: async () => (await importOptional(() => import('./lmdb.ts'), '--storage lmdb', ['lmdb'])).LmdbEngine,
   json: async () => (await import('./json-file.ts')).JsonFileEngine,
 };
 

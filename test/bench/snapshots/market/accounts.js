@@ -1,6 +1,5 @@
 // Hashes passwords in JavaScript, and watches its folder as a development server does. Signing up has a race.
 import { watch } from 'node:fs';
-// biome-ignore lint/correctness/noUndeclaredDependencies: the benchmark installs it
 import bcrypt from 'bcryptjs';
 import express from 'express';
 import pg from 'pg';

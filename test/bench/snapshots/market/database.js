@@ -1,4 +1,3 @@
-// biome-ignore lint/correctness/noUndeclaredDependencies: the benchmark installs it
 import { DataTypes, Sequelize } from 'sequelize';
 
 export const database = new Sequelize('postgres://postgres@db/postgres', { logging: false });

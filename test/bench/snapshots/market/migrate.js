@@ -1,4 +1,3 @@
-// biome-ignore lint/correctness/noUndeclaredDependencies: the benchmark installs it
 import { DataTypes } from 'sequelize';
 import { database, TABLES } from './database.js';
 
