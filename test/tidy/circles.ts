@@ -3,12 +3,12 @@ import type ts from 'typescript';
 import { importsOf } from './layers.ts';
 
 /**
- * Files that import each other, directly or by way of others, types included: one list for each circle.
- * @param groupOf names the group of a file, to find circles between groups instead
+ * Groups of files that import each other, directly or by way of others, types included: one list for each circle.
+ * Biome finds the circles between single files.
  */
 export function circlesAmong(
   sources: readonly ts.SourceFile[],
-  groupOf = (file: string): string => file,
+  groupOf: (file: string) => string,
 ): readonly (readonly string[])[] {
   const arrows = new Map<string, Set<string>>();
   for (const source of sources) {

@@ -5,7 +5,7 @@ import { nameFault, SHAPE_RULES } from './shape.ts';
 import { parse, sourcesUnder } from './sources.ts';
 
 for (const folder of ['src', 'test']) {
-  test(`${folder} keeps to plain types and named exports`, (t) => {
+  test(`${folder} keeps the rules that the linter lacks`, (t) => {
     t.deepEqual(
       sourcesUnder(folder).flatMap((source) => offences(source, SHAPE_RULES)),
       [],
@@ -21,17 +21,10 @@ for (const folder of ['src', 'test']) {
 }
 
 const planted: readonly (readonly [title: string, text: string, fault: string])[] = [
-  ['a default export', 'export default 1;', 'exports a default'],
-  ['a default function', 'export default function f() {}', 'exports a default'],
-  ['a renamed default', 'const a = 1; export { a as default };', 'exports a default'],
-  ['any', 'const a: readonly any[] = [];', 'says any'],
-  ['a non-null assertion', 'const a = b!.c;', 'asserts with !'],
   ['a definite field', 'class A { b!: number }', 'asserts with !'],
-  ['an enum', 'enum A { B }', 'declares an enum'],
-
-  ['a barrel', "export { a } from './a.ts';", 'only passes on what others export'],
-  ['a re-export of everything', "export * from './a.ts'; step();", 're-exports a whole file'],
-  ['a test that hides the others', "test.only('a', (t) => t.pass());", 'leaves test.only behind'],
+  ['a barrel', "export type { A } from './a.ts';", 'only passes on what others export'],
+  ['a test that hides the others', "test.serial.only('a', (t) => t.pass());", 'leaves test.only behind'],
+  ['a property without await', "test('a', () => { fc.assert(property); });", 'does not await fast-check'],
 ];
 
 for (const [title, text, fault] of planted) {

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
 import { needs, succeeds } from '../needs.ts';
@@ -55,6 +55,15 @@ needs(succeeds('git --version', 'git'), CLONE).test('no tracked file names a fol
   });
   t.deepEqual(
     found.split('\n').filter((line) => line && !placeholder.test(line.replace(/^.*?:[^/]?/, ''))),
+    [],
+  );
+});
+
+// npm puts a package there if another version has taken its place at the top, which tests and examples would then load.
+test('no package is installed inside a workspace', (t) => {
+  const { packages } = JSON.parse(readFileSync(join(repositoryRoot, 'package-lock.json'), 'utf8'));
+  t.deepEqual(
+    Object.keys(packages).filter((path) => /^src\/.*\/node_modules\//.test(path)),
     [],
   );
 });
