@@ -1,12 +1,13 @@
 import { execFileSync } from 'node:child_process';
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { builtinModules, createRequire } from 'node:module';
 import { join } from 'node:path';
 import test from 'ava';
 import { SIMULATED_MODULES } from '../../../../src/tester/services/node/modules/simulated-modules.ts';
 import { requireUnchanged } from '../../../../src/tester/services/node/modules/unchanged-modules.ts';
-import { temporaryFolder } from '../../../cli/application.ts';
+import { runApplication, temporaryFolder } from '../../../cli/application.ts';
+import { IS_SOAK } from '../../../soak.ts';
 import { REFUSED, REFUSED_MODULES, UNCHANGED } from './classified-names.ts';
 import { runPrograms } from './run-programs.ts';
 
@@ -40,7 +41,12 @@ test('every global, and every export of an adapted module, is unchanged, simulat
         const real = index === 0 ? globalThis : requireReal(`node:${name}`);
         const found = classify(Reflect.get((views as object[])[index] ?? {}, key), real[key]);
         const table = found === 'unchanged' ? UNCHANGED : REFUSED;
-        if (found !== undefined && !toWords(table[ALIASES[name] ?? name]).includes(key))
+        // A name that a later Node adds is refused, which is safe. The soak reminds us to simulate it.
+        if (
+          found !== undefined &&
+          (found === 'unchanged' || IS_SOAK) &&
+          !toWords(table[ALIASES[name] ?? name]).includes(key)
+        )
           unclassified.push(`${name}.${key} is ${found}`);
         checkedCount += 1;
       }
@@ -55,10 +61,39 @@ test('every global, and every export of an adapted module, is unchanged, simulat
   t.deepEqual(unclassified, [], 'simulate these names, or add them to classified-names.ts');
 });
 
-test('every built-in module is unchanged, simulated or refused on purpose', (t) => {
-  const unclassified = builtinModules
+test('every built-in module that is neither unchanged nor simulated is refused', async (t) => {
+  const others = builtinModules
     .map((name) => name.replace('node:', ''))
-    .filter((name) => !name.startsWith('_') && !toWords(REFUSED_MODULES).includes(name))
+    .filter((name) => !name.startsWith('_'))
     .filter((name) => !(name in SIMULATED_MODULES) && requireUnchanged(name) === undefined);
-  t.deepEqual(unclassified, []);
+  const { printed } = await runPrograms(t, {
+    app: others.map((name) => `console.log(typeof require('node:${name}').anyMember);`).join(''),
+  });
+  t.deepEqual(
+    printed,
+    others.map(() => 'app1: function'),
+  );
+  if (IS_SOAK)
+    t.deepEqual(
+      others.filter((name) => !toWords(REFUSED_MODULES).includes(name)),
+      [],
+    );
+});
+
+test('a global or an export that a later Node adds does not reach a service', (t) => {
+  const folder = temporaryFolder(t);
+  const modules = ['crypto', 'fs', 'http', 'url', 'util', 'zlib'];
+  const files = {
+    'later-node.cjs': `globalThis.novelty = () => 'real';
+      for (const name of ${JSON.stringify(modules)}) require(name).novelty = novelty;`,
+    'app.cjs': `console.log(typeof novelty, typeof globalThis.novelty);
+      ${modules.map((name) => `try { console.log(require('${name}').novelty()); } catch (error) { console.log(error.message); }`).join('')}`,
+    'run.yaml': '{ title: Later, services: { app: { file: app.cjs } }, end: 10 }',
+  };
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+  runApplication(['run.yaml'], folder, { NODE_OPTIONS: '--require ./later-node.cjs' });
+  const log = readFileSync(join(folder, 'out/run/1/app1.log'), 'utf8');
+  t.regex(log, /undefined undefined/);
+  for (const name of modules) t.regex(log, new RegExp(`${name}.novelty is not simulated`));
+  t.notRegex(log, /real/);
 });

@@ -8,23 +8,19 @@ import workerThreads from 'node:worker_threads';
 import { withoutRealTimers } from '../../../../base/os/real-timers.ts';
 import { MEMORY_USAGE } from '../process/process-object.ts';
 import type { ModuleContext } from './module-context.ts';
-import { createStubs, createUnsupportedModule, withUnsupported } from './unsupported-module.ts';
+import { pickPure } from './pure-names.ts';
+import { createUnsupportedModule, restrict } from './unsupported-module.ts';
 
 const HEAP_LIMIT_BYTES = 2e9;
 
-/** Returns a module with the same exports as `realModule`. Those not in `supported` throw when used. */
-function restrict({ process }: ModuleContext, name: string, realModule: object, supported: object): object {
-  return withUnsupported(realModule, supported, createUnsupportedModule(name, process));
-}
-
 /** Creates `tty`. A service never has a terminal. */
-export function createTty(context: ModuleContext): object {
-  return restrict(context, 'tty', tty, { isatty: () => false });
+export function createTty({ process }: ModuleContext): object {
+  return restrict(process, 'tty', tty, { isatty: () => false });
 }
 
 /** Creates `worker_threads`. A service has only its main thread. */
-export function createWorkerThreads(context: ModuleContext): object {
-  return restrict(context, 'worker_threads', workerThreads, {
+export function createWorkerThreads({ process }: ModuleContext): object {
+  return restrict(process, 'worker_threads', workerThreads, {
     isMainThread: true,
     parentPort: null,
     threadId: 0,
@@ -36,9 +32,9 @@ export function createWorkerThreads(context: ModuleContext): object {
 }
 
 /** Creates `v8`, with real serialization and constant heap statistics. */
-export function createV8(context: ModuleContext): object {
+export function createV8({ process }: ModuleContext): object {
   const { serialize, deserialize, Serializer, Deserializer, DefaultSerializer, DefaultDeserializer } = v8;
-  return restrict(context, 'v8', v8, {
+  return restrict(process, 'v8', v8, {
     serialize,
     deserialize,
     Serializer,
@@ -63,7 +59,7 @@ export function createV8(context: ModuleContext): object {
 export function createUrl({ process }: ModuleContext): object {
   const pathToFileURL = (path: string): URL =>
     url.pathToFileURL(posix.isAbsolute(path) ? path : posix.join(process.workingDirectory, path));
-  return { ...url, pathToFileURL };
+  return restrict(process, 'url', url, { ...pickPure('url', url), pathToFileURL });
 }
 
 /** Creates `util`, using the service's arguments, environment and output. */
@@ -77,24 +73,23 @@ export function createUtil({ process, requireBuiltin }: ModuleContext): object {
     };
     return Object.assign(log, { enabled });
   };
-  // These use the real timers, so they work only until a call has to wait.
-  const limiters = Object.entries(createStubs(process, 'util', util, ['debounce', 'throttle'])).map(
-    ([name, refuse]) => {
+  // These use the real timers, so they work only until a call has to wait. Early releases of Node 26 lack them.
+  const limiters = ['debounce', 'throttle']
+    .filter((name) => name in util)
+    .map((name) => {
       const apply = (limited: AnyFunction, self: unknown, args: unknown[]): unknown => {
         const { result, hasTimer } = withoutRealTimers(() => Reflect.apply(limited, self, args));
-        return hasTimer ? refuse() : result;
+        return hasTimer ? Reflect.get(createUnsupportedModule('util', process), name)() : result;
       };
       return [name, (...args: unknown[]) => new Proxy(Reflect.get(util, name)(...args), { apply })];
-    },
-  );
-  return {
-    ...util,
+    });
+  return restrict(process, 'util', util, {
+    ...pickPure('util', util),
     ...Object.fromEntries(limiters),
     debug: debuglog,
     debuglog,
     deprecate: (deprecated: AnyFunction, message: string) =>
       onFirstUse(deprecated, () => getProcess().emitWarning(message)),
-    log: (...args: unknown[]) => process.note(util.format(...args)),
     parseArgs: (config?: util.ParseArgsConfig) =>
       util.parseArgs({ ...config, args: config?.args ?? getProcess().argv.slice(2) }),
     // There is no terminal, so styles apply only with `validateStream: false`.
@@ -102,7 +97,7 @@ export function createUtil({ process, requireBuiltin }: ModuleContext): object {
       const [, text, options] = args;
       return options?.validateStream === false ? util.styleText(...args) : text;
     },
-  };
+  });
 }
 
 type AnyFunction = (...args: unknown[]) => unknown;

@@ -52,17 +52,14 @@ export function createUnsupportedModule(name: string, process: ServiceProcess): 
   return createStub(name);
 }
 
-/** Returns stubs for those of `names` that this version of Node exports. */
-export function createStubs(
+/** Returns a module with the same exports as `realModule`. Those not in `supported` throw when used. */
+export function restrict<Supported extends object>(
   process: ServiceProcess,
   name: string,
   realModule: object,
-  names: readonly string[],
-): object {
-  const unsupported = createUnsupportedModule(name, process);
-  return Object.fromEntries(
-    names.filter((key) => key in realModule).map((key) => [key, Reflect.get(unsupported, key)]),
-  );
+  supported: Supported,
+): Supported {
+  return withUnsupported(realModule, supported, createUnsupportedModule(name, process)) as Supported;
 }
 
 /**
