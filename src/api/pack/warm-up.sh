@@ -1,6 +1,8 @@
 #!/bin/sh
-# Runs two testcases, which write V8's code caches. The program works without these, so a broken node does not fail the build.
+# Usage: warm-up.sh [PROGRAM]. Runs two testcases, which write V8's code caches.
+# The program works without these, so a broken node does not fail the build.
 root=$PWD
+program=${1:-$root/Application}
 folder=$(mktemp -d "$root/dist/warm-up.XXXXXX") || exit
 trap 'rm -rf "$folder"' EXIT
 cd "$folder" && ln -s "$root/testcases" "$root/src" . || exit
@@ -12,7 +14,7 @@ ulimit -c 0
 warm_up() {
   caches=$1
   shift
-  { ORRERY_WRITE_CODE_CACHE=$caches "$root/Application" "$@"; } >/dev/null 2>&1
+  { ORRERY_WRITE_CODE_CACHE=$caches "$program" "$@"; } >/dev/null 2>&1
   status=$?
   if [ $status -gt 128 ]; then
     echo "The program is built, but this run did not end: ./Application $*"

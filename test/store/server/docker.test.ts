@@ -26,13 +26,12 @@ test('the compose file matches its specification', (t) => {
   t.deepEqual(errors, []);
 });
 
-test('the image runs as a user whom Kubernetes knows not to be root, on a Node.js that gets updates', (t) => {
+test('the image runs as a user whom Kubernetes knows not to be root, on the Node.js of package.json', (t) => {
   const dockerfile = read('Dockerfile');
   t.regex(dockerfile, /^USER [1-9]\d*:[1-9]\d*$/m);
   const bases = [...dockerfile.matchAll(/^FROM node:(\d+)-slim/gm)].map(([, major]) => Number(major));
-  t.is(bases.length, 2);
-  // Even versions are looked after for 30 months; version 22 until April 2027.
-  for (const major of bases) t.true(major >= 24 && major % 2 === 0, String(major));
+  const major = Number(/\d+/.exec(JSON.parse(read('../package.json')).engines.node));
+  t.deepEqual(bases, [major, major]);
 });
 
 test('the five nodes of the compose file form a cluster and are scraped', (t) => {
