@@ -1,6 +1,8 @@
 import { createRequire } from 'node:module';
 import type * as Library from './index.ts';
 
+const bundle = Number.parseInt(process.versions.node, 10) < 26 ? './older-node.cjs' : './library.cjs';
+
 /**
  * ES module entry point of the package. Loads the bundle with `require`, because on `import` Node would scan
  * all of `library.cjs` for named exports, which takes longer than a typical run.
@@ -16,4 +18,4 @@ export const {
   sometimes,
   sweep,
   SweepError,
-} = createRequire(import.meta.url)('./library.cjs') as typeof Library;
+} = createRequire(import.meta.url)(bundle) as typeof Library;
