@@ -105,6 +105,17 @@ test('a file may refer to others in its project, and to no other', async (t) => 
   t.regex(`${warnings}`, /far\.yaml is no file of the project/);
 });
 
+test('a description may be spread over hundreds of files', async (t) => {
+  const names = Array.from({ length: 300 }, (_, index) => `${index}.json`);
+  const root = writeProject(t, {
+    'openapi.json': JSON.stringify(withBody({ allOf: names.map(($ref) => ({ $ref })) })),
+    ...Object.fromEntries(names.map((name) => [name, '{}'])),
+  });
+  t.like(await parseDescription(readDescriptionFile(root, 'openapi.json')), {
+    operations: [{ path: '/pets' }],
+  });
+});
+
 test('a description is found in the script of Swagger UI, and not in a page', (t) => {
   const swaggerDoc = withBody({});
   t.deepEqual(

@@ -55,6 +55,8 @@ export async function parseDescription(
       return `it has more than ${MAX_OPERATIONS} operations`;
     await parser.dereference(folder === undefined ? '/served' : resolve(folder, source), document, {
       continueOnError: true,
+      // `budget` limits the files, and has a message for that.
+      maxExternalDocuments: Number.POSITIVE_INFINITY,
       resolve: { http: false, file: { canRead: true, read } },
     });
   } catch (error) {
