@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process';
+import { appendFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { StoreState } from '../../../../src/tester/race/stores/store-state.ts';
 import { openSqlite } from '../../../../src/tester/services/readers/sqlite.ts';
@@ -56,6 +57,27 @@ for (const mode of ['DELETE', 'PERSIST', 'WAL'])
         t.deepEqual([authors.length, ...new Set(authors)], [6000, 0.1 + 0.2]);
       },
     );
+
+needs(anyProgram('python3')).test('a journal is rolled back although it names a super-journal', (t) => {
+  const folder = dirname(writeProject(t, ''));
+  const sql = `PRAGMA cache_size = 1; ${SCHEMA} BEGIN; UPDATE posts SET author = 'not committed'`;
+  const script =
+    'import os, sqlite3, sys; db = sqlite3.connect(sys.argv[1]); db.executescript(sys.argv[2]); os._exit(0)';
+  execFileSync('python3', ['-c', script, join(folder, 'db'), sql]);
+  // A commit over attached databases appends this. The path is the host's, so the file is not found from outside.
+  const name = Buffer.from(join(folder, 'db-mj0123459AB'));
+  const numbers = Buffer.alloc(8);
+  numbers.writeUInt32BE(name.length);
+  numbers.writeUInt32BE(
+    name.reduce((sum, byte) => sum + byte),
+    4,
+  );
+  const [lockPage, magic] = [Buffer.from('00040001', 'hex'), Buffer.from('d9d505f920a163d7', 'hex')];
+  appendFileSync(join(folder, 'db-journal'), Buffer.concat([lockPage, name, numbers, magic]));
+  const reader = openSqlite(folder);
+  const records = reader.readRecords(reader.listTables()).flat();
+  t.deepEqual([records.length, ...new Set(records.map((record) => JSON.parse(record)[1]))], [6000, '1']);
+});
 
 needs(anyProgram('python3')).test('of a full-text index, the texts are read and the pages are not', (t) => {
   const folder = dirname(writeProject(t, ''));
