@@ -1,7 +1,8 @@
 /** Keeps a flag that names an output from destroying an input, as `--junit *.yaml` would destroy the first scenario. */
 
-import { closeSync, openSync, readSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { attempt } from '../lib/attempt.ts';
+import { readStart } from './read-in-chunks.ts';
 import { explainFailedWrite } from './system-error.ts';
 import { badInput } from './user-error.ts';
 
@@ -19,16 +20,7 @@ export function checkOutputFile(path: string | undefined, kind: keyof typeof SIG
   // /dev/stdout may lead to a log file, and the write reports any other trouble.
   if (path === undefined || path.startsWith('/dev/') || !attempt(() => statSync(path).isFile())) return;
   const advice = `give ${flag} another path`;
-  const head = explainFailedWrite(path, advice, () => readHead(path));
+  const head = explainFailedWrite(path, advice, () => readStart(path, HEAD_BYTES).toString('latin1'));
   if (head !== '' && !SIGNATURES[kind].test(head))
     throw badInput(`${path}: ${flag} would overwrite this file, which is no ${kind}; ${advice}`);
-}
-
-function readHead(path: string): string {
-  const [fd, buffer] = [openSync(path, 'r'), Buffer.alloc(HEAD_BYTES)];
-  try {
-    return buffer.toString('latin1', 0, readSync(fd, buffer));
-  } finally {
-    closeSync(fd);
-  }
 }

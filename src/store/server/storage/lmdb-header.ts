@@ -1,4 +1,5 @@
-import { closeSync, existsSync, fstatSync, ftruncateSync, openSync, readSync } from 'node:fs';
+import { existsSync, fstatSync, ftruncateSync, readSync } from 'node:fs';
+import { openDescriptor } from '../../../base/os/open-descriptor.ts';
 
 // An LMDB 1.0 file, as built by lmdb-js, starts with two meta pages, of which the newer one is current. The offsets
 // below are relative to a meta page. Source: lmdb-js, dependencies/lmdb/libraries/liblmdb/mdb.c.
@@ -17,27 +18,23 @@ const MAX_UNWRITTEN_PAGES = 32;
  */
 export function checkAndPadLmdbFile(path: string): string | undefined {
   if (!existsSync(path)) return undefined;
-  const fd = openSync(path, 'r+');
-  try {
-    const { size } = fstatSync(fd);
-    if (size === 0) return undefined;
-    const firstMeta = readMetaPage(fd, 0);
-    if (firstMeta.readUInt32LE(MAGIC_OFFSET) !== MAGIC) return 'it is not an LMDB file';
-    const pageSize = firstMeta.readUInt32LE(PAGE_SIZE_OFFSET);
-    const secondMeta = readMetaPage(fd, pageSize);
-    if (secondMeta.readUInt32LE(MAGIC_OFFSET) !== MAGIC) return 'its second page is corrupt';
-    const lastPageNumbers = [firstMeta, secondMeta].map((meta) =>
-      Number(meta.readBigUInt64LE(LAST_PAGE_OFFSET)),
-    );
-    const expectedSize = (Math.max(...lastPageNumbers) + 1) * pageSize;
-    if (size < expectedSize - MAX_UNWRITTEN_PAGES * pageSize)
-      return `${expectedSize - size} bytes are missing at its end`;
-    // Pad with zeros, because reading a mapped page past the end of the file would crash the process.
-    if (size < expectedSize) ftruncateSync(fd, expectedSize);
-    return undefined;
-  } finally {
-    closeSync(fd);
-  }
+  using file = openDescriptor(path, 'r+');
+  const { size } = fstatSync(file.fd);
+  if (size === 0) return undefined;
+  const firstMeta = readMetaPage(file.fd, 0);
+  if (firstMeta.readUInt32LE(MAGIC_OFFSET) !== MAGIC) return 'it is not an LMDB file';
+  const pageSize = firstMeta.readUInt32LE(PAGE_SIZE_OFFSET);
+  const secondMeta = readMetaPage(file.fd, pageSize);
+  if (secondMeta.readUInt32LE(MAGIC_OFFSET) !== MAGIC) return 'its second page is corrupt';
+  const lastPageNumbers = [firstMeta, secondMeta].map((meta) =>
+    Number(meta.readBigUInt64LE(LAST_PAGE_OFFSET)),
+  );
+  const expectedSize = (Math.max(...lastPageNumbers) + 1) * pageSize;
+  if (size < expectedSize - MAX_UNWRITTEN_PAGES * pageSize)
+    return `${expectedSize - size} bytes are missing at its end`;
+  // Pad with zeros, because reading a mapped page past the end of the file would crash the process.
+  if (size < expectedSize) ftruncateSync(file.fd, expectedSize);
+  return undefined;
 }
 
 /** Reads the start of a meta page. Bytes past the end of the file read as zeros. */

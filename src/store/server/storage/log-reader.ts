@@ -23,16 +23,12 @@ export class LogReader {
    * already lost the folder's lock wrote them.
    */
   async readFile(path: string, firstIndex: number, endIndex = Number.POSITIVE_INFINITY): Promise<void> {
-    const file = await open(path);
-    try {
-      // Iterate by hand, because `for await` would discard the generator's return value.
-      const batches = readBatches(file, firstIndex);
-      let result = await batches.next();
-      for (; result.done !== true; result = await batches.next()) this.#addBatch(result.value, endIndex);
-      this.isTorn = result.value;
-    } finally {
-      await file.close();
-    }
+    await using file = await open(path);
+    // Iterate by hand, because `for await` would discard the generator's return value.
+    const batches = readBatches(file, firstIndex);
+    let result = await batches.next();
+    for (; result.done !== true; result = await batches.next()) this.#addBatch(result.value, endIndex);
+    this.isTorn = result.value;
   }
 
   #addBatch({ firstIndex, entries }: Batch, endIndex: number): void {

@@ -1,6 +1,7 @@
-import { closeSync, openSync, readdirSync, renameSync, rmSync } from 'node:fs';
+import { readdirSync, renameSync, rmSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
 import { join } from 'node:path';
+import { openDescriptor } from '../../../base/os/open-descriptor.ts';
 
 /** The limit on a Unix socket path is 107 bytes on Linux and 103 on macOS. */
 const MAX_PATH_BYTES = 103;
@@ -81,10 +82,6 @@ async function withShortPath<T>(
 ): Promise<T> {
   const path = join(folder, name);
   if (Buffer.byteLength(path) <= MAX_PATH_BYTES) return callback(path);
-  const folderDescriptor = openSync(folder, 'r');
-  try {
-    return await callback(`/proc/self/fd/${folderDescriptor}/${name}`);
-  } finally {
-    closeSync(folderDescriptor);
-  }
+  using opened = openDescriptor(folder, 'r');
+  return await callback(`/proc/self/fd/${opened.fd}/${name}`);
 }

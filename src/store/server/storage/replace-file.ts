@@ -1,7 +1,8 @@
-import { closeSync, fsyncSync, openSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { fsyncSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { type FileHandle, open, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { PRIVATE_FILE_MODE } from '../../../base/os/make-folder.ts';
+import { openDescriptor } from '../../../base/os/open-descriptor.ts';
 
 /** Syncing a large file at once would hold up the writes of the log, which share the disk, for that long. */
 const BYTES_PER_SYNC = 4 * 1024 * 1024;
@@ -41,12 +42,8 @@ async function* syncInSteps(file: FileHandle, chunks: Iterable<Uint8Array>): Asy
 
 /** Fsyncs a directory, which makes file creations, renames and deletions in it durable. */
 export async function syncFolder(path: string): Promise<void> {
-  const folder = await open(path);
-  try {
-    await folder.sync();
-  } finally {
-    await folder.close();
-  }
+  await using folder = await open(path);
+  await folder.sync();
 }
 
 /** Synchronous variant of `replaceFile`. */
@@ -66,12 +63,8 @@ export function replaceFileSync(path: string, text: string): void {
 }
 
 function withFile(path: string, flag: string, callback: (fd: number) => void): void {
-  const fd = openSync(path, flag, PRIVATE_FILE_MODE);
-  try {
-    callback(fd);
-  } finally {
-    closeSync(fd);
-  }
+  using file = openDescriptor(path, flag, PRIVATE_FILE_MODE);
+  callback(file.fd);
 }
 
 const getTemporaryPath = (path: string): string => `${path}.partial`;

@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { must } from '../../../base/lib/assert.ts';
@@ -25,37 +25,33 @@ type StackObstacle = 'needs gdb' | 'other course';
 export function readStacks(scenario: Scenario, stop: Stop): readonly Stack[] | StackObstacle {
   if (!isTraced(must(scenario.hosts[stop.host - 1]?.process, 'a service')))
     return stop.call ? readScriptStacks(scenario, stop) : [];
-  const folder = mkdtempSync(join(tmpdir(), 'orrery-cores-'));
-  try {
-    let cores: readonly CoreFile[] = [];
-    visitStop(scenario, stop, {
-      atStop: (program) => {
-        // A program may forbid others to read its memory.
-        if (hasReached(program, stop))
-          cores = unlessSystemError(() => program.inspector?.saveCores?.(folder, stop.thread)) ?? [];
-      },
-    });
-    if (stop.thread && basename(cores[0]?.executable ?? '') === 'java')
-      return [readJavaStack(scenario, stop, stop.thread)];
-    const shown = cores
-      .slice(0, isOfOneThread(stop) ? 1 : undefined)
-      .filter(({ executable }) => !WITHOUT_STACKS.test(basename(executable)));
-    // The server of a cluster is often called `node` too; see `is_nodejs` in the tracer.
-    const native = shown.filter(
-      ({ executable }) =>
-        !SCRIPT_RUNTIME.test(basename(executable)) ||
-        (basename(executable) === 'node' && !readFileSync(executable).includes('_ZN4node5StartEiPPc')),
-    );
-    if (native.length > 0 && !hasGdb()) return 'needs gdb';
-    const scripts = native.length < shown.length ? readScriptStacks(scenario, stop) : [];
-    if (scripts === 'other course') return scripts;
-    return [
-      ...native.flatMap((core) => readBacktraces(core, isOfOneThread(stop) ? 'first' : 'all')),
-      ...scripts,
-    ];
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'orrery-cores-'));
+  let cores: readonly CoreFile[] = [];
+  visitStop(scenario, stop, {
+    atStop: (program) => {
+      // A program may forbid others to read its memory.
+      if (hasReached(program, stop))
+        cores = unlessSystemError(() => program.inspector?.saveCores?.(folder.path, stop.thread)) ?? [];
+    },
+  });
+  if (stop.thread && basename(cores[0]?.executable ?? '') === 'java')
+    return [readJavaStack(scenario, stop, stop.thread)];
+  const shown = cores
+    .slice(0, isOfOneThread(stop) ? 1 : undefined)
+    .filter(({ executable }) => !WITHOUT_STACKS.test(basename(executable)));
+  // The server of a cluster is often called `node` too; see `is_nodejs` in the tracer.
+  const native = shown.filter(
+    ({ executable }) =>
+      !SCRIPT_RUNTIME.test(basename(executable)) ||
+      (basename(executable) === 'node' && !readFileSync(executable).includes('_ZN4node5StartEiPPc')),
+  );
+  if (native.length > 0 && !hasGdb()) return 'needs gdb';
+  const scripts = native.length < shown.length ? readScriptStacks(scenario, stop) : [];
+  if (scripts === 'other course') return scripts;
+  return [
+    ...native.flatMap((core) => readBacktraces(core, isOfOneThread(stop) ? 'first' : 'all')),
+    ...scripts,
+  ];
 }
 
 function readJavaStack(scenario: Scenario, stop: Stop, thread: number): Stack {

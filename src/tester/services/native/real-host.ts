@@ -1,5 +1,6 @@
-import { closeSync, openSync, readSync, statSync } from 'node:fs';
+import { readSync, statSync } from 'node:fs';
 import { must } from '../../../base/lib/assert.ts';
+import { openDescriptor } from '../../../base/os/open-descriptor.ts';
 import { BLOCK_BYTES, roundUpToBlock } from '../kernel/disk/change.ts';
 import type { HostFolder } from './host-folder.ts';
 import { InodeIds } from './inode-ids.ts';
@@ -50,12 +51,8 @@ export class RealHost implements ServerFiles {
 
   readFile(inode: number, offset: number, length: number): Buffer {
     const buffer = Buffer.allocUnsafe(length);
-    const file = openSync(getKeptPath(this.folder.path, this.#ids, inode), 'r');
-    try {
-      return buffer.subarray(0, readSync(file, buffer, 0, length, offset));
-    } finally {
-      closeSync(file);
-    }
+    using file = openDescriptor(getKeptPath(this.folder.path, this.#ids, inode), 'r');
+    return buffer.subarray(0, readSync(file.fd, buffer, 0, length, offset));
   }
 
   readPages(inode: number, maxOffset = Infinity): ReadonlyMap<number, Buffer> | undefined {

@@ -2,9 +2,10 @@
  * Reads from the memory of CPython which functions have run. The interpreter marks each code object that it executes, in
  * order to optimize it later. A hook would instead move the program's objects, and so change the order of its sets.
  */
-import { closeSync, openSync, readSync } from 'node:fs';
+import { readSync } from 'node:fs';
 import { attempt } from '../../../../base/lib/attempt.ts';
 import { memoize } from '../../../../base/lib/memoize.ts';
+import { openDescriptor } from '../../../../base/os/open-descriptor.ts';
 import type { CodeUnit } from '../../../../runner/search/pool/code-facts.ts';
 import type { OwnSource } from './own-sources.ts';
 import type { Mapping } from './process-maps.ts';
@@ -80,10 +81,10 @@ export function readPythonFunctions(
   getSource: (path: string) => OwnSource | undefined,
 ): readonly CodeUnit[] {
   const { tid, layout } = interpreter;
-  const memory = openSync(`/proc/${tid}/mem`, 'r');
+  using memory = openDescriptor(`/proc/${tid}/mem`, 'r');
   const read = (address: number, size: number): Buffer => {
     const bytes = Buffer.allocUnsafe(size);
-    return bytes.subarray(0, readSync(memory, bytes, 0, size, address));
+    return bytes.subarray(0, readSync(memory.fd, bytes, 0, size, address));
   };
   const readString = (address: number): string => {
     const head = read(address, 40);
@@ -94,17 +95,13 @@ export function readPythonFunctions(
   // Not all that looks like a code object is one, so any pointer may be invalid.
   const findSource = memoize((address: number) => attempt(() => getSource(readString(address))));
   const units: CodeUnit[] = [];
-  try {
-    for (const [address, head] of findCodeObjects(memory, interpreter)) {
-      const source = findSource(head.readUIntLE(layout.fileName, 6));
-      if (source === undefined) continue;
-      const name = attempt(() => readString(head.readUIntLE(layout.fileName + WORD, 6)));
-      const definition = findDefinition(source, head.readInt32LE(layout.firstLine), name);
-      const hasRun = attempt(() => layout.hasRun((offset, size) => read(address + offset, size)));
-      if (definition !== undefined && hasRun !== undefined) units.push({ ...definition, hasRun });
-    }
-  } finally {
-    closeSync(memory);
+  for (const [address, head] of findCodeObjects(memory.fd, interpreter)) {
+    const source = findSource(head.readUIntLE(layout.fileName, 6));
+    if (source === undefined) continue;
+    const name = attempt(() => readString(head.readUIntLE(layout.fileName + WORD, 6)));
+    const definition = findDefinition(source, head.readInt32LE(layout.firstLine), name);
+    const hasRun = attempt(() => layout.hasRun((offset, size) => read(address + offset, size)));
+    if (definition !== undefined && hasRun !== undefined) units.push({ ...definition, hasRun });
   }
   return units;
 }

@@ -1,11 +1,9 @@
 /** Writes the core file of a stopped process. Sources: elf(5), core(5), proc_pid_smaps(5) and <sys/procfs.h>. */
 
 import {
-  closeSync,
   cpSync,
   existsSync,
   ftruncateSync,
-  openSync,
   readFileSync,
   readlinkSync,
   readSync,
@@ -14,6 +12,7 @@ import {
 } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { must } from '../../../../base/lib/assert.ts';
+import { openDescriptor } from '../../../../base/os/open-descriptor.ts';
 import { unlessSystemError } from '../../../../base/os/system-error.ts';
 import type { CoreFile } from '../../kernel/program.ts';
 import { isWithin } from '../project.ts';
@@ -73,13 +72,9 @@ export function writeCore(threads: readonly StoppedThread[], folder: string, hos
     ),
   ]);
   const path = join(folder, `${basename(executable)}.${id}.core`);
-  const [memory, core] = [openSync(`${proc}/mem`, 'r'), openSync(path, 'wx', 0o600)];
-  try {
-    writeSegments(core, memory, notes, mappings);
-  } finally {
-    closeSync(memory);
-    closeSync(core);
-  }
+  using memory = openDescriptor(`${proc}/mem`, 'r');
+  using core = openDescriptor(path, 'wx', 0o600);
+  writeSegments(core.fd, memory.fd, notes, mappings);
   const libraries = [...code]
     .map(locate)
     .filter((file) => file !== executable && !/^\/(?:usr|lib\w*)\//.test(file));
