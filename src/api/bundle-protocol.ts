@@ -29,9 +29,7 @@ const bundlesByDefinition = new WeakMap<object, BundledProtocol | undefined>();
 export function findAndBundleProtocol(
   definition: ProtocolFunction | ProtocolClass,
 ): BundledProtocol | undefined {
-  if (!bundlesByDefinition.has(definition))
-    bundlesByDefinition.set(definition, bundleDefiningFile(definition));
-  return bundlesByDefinition.get(definition);
+  return bundlesByDefinition.getOrInsertComputed(definition, () => bundleDefiningFile(definition));
 }
 
 function bundleDefiningFile(definition: ProtocolFunction | ProtocolClass): BundledProtocol | undefined {

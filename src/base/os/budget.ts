@@ -39,12 +39,9 @@ export class Budget {
 
   /** Returns the result of work, or undefined as soon as the budget ends. The work may then fail unnoticed. */
   async unlessSpent<Result>(work: Promise<Result>): Promise<Result | undefined> {
-    let stop = (): void => {};
-    const first = new Promise<Result | undefined>((resolve, reject) => {
-      stop = () => resolve(undefined);
-      work.then(resolve, reject);
-    });
-    await this.watch(first, stop);
+    const { promise: first, resolve, reject } = Promise.withResolvers<Result | undefined>();
+    work.then(resolve, reject);
+    await this.watch(first, () => resolve(undefined));
     return first;
   }
 

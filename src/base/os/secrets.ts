@@ -109,8 +109,7 @@ export function createHistoryMask(): (lines: string) => string {
   const mask = (value: string): string => {
     const masked = maskText(value);
     if (!masked.includes(MASK)) return value;
-    if (!numbers.has(value)) numbers.set(value, numbers.size + 1);
-    return `${masked} [${numbers.get(value)}]`;
+    return `${masked} [${numbers.getOrInsert(value, numbers.size + 1)}]`;
   };
   return (lines) => (masker === undefined ? lines : mapJsonStrings(lines, mask));
 }

@@ -17,8 +17,7 @@ export class LastOutput {
   }
 
   add(line: Line): void {
-    const log = this.#logs.get(line.node) ?? { lines: [], characters: 0 };
-    this.#logs.set(line.node, log);
+    const log = this.#logs.getOrInsertComputed(line.node, () => ({ lines: [], characters: 0 }));
     log.lines.push(line);
     log.characters += countCharacters(line);
     while (log.lines.length > (log.characters > MAX_CHARACTERS ? MIN_LINES : SEARCHED_LINES))

@@ -46,8 +46,7 @@ export function collectRegisters(
   for (const [transactionId, { operation, steps }] of transactions.entries())
     for (const [verb, key, value] of steps) {
       const keyId = toMapKey(key);
-      const register = registers.get(keyId) ?? newRegister(key, getInitial(key));
-      registers.set(keyId, register);
+      const register = registers.getOrInsertComputed(keyId, () => newRegister(key, getInitial(key)));
       if (isRead([verb, key, value])) continue;
       if (register.versions.has(toMapKey(value)) || isInitialValue(register, value))
         throw new HistoryError(

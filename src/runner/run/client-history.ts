@@ -125,9 +125,7 @@ export class ClientHistory {
     const firstProcessOf = history.processes.map((name, processIndex) => {
       // Processes 3, 3b and 3c all belong to client 3.
       const client = typeof name === 'number' ? `${name}` : name.replace(/^(\d+)[a-z]+$/, '$1');
-      const firstProcess = firstProcessByClient.get(client) ?? processIndex;
-      firstProcessByClient.set(client, firstProcess);
-      return firstProcess;
+      return firstProcessByClient.getOrInsert(client, processIndex);
     });
     const process = history.process.map((index) => must(firstProcessOf[index], 'client of a process'));
     return { ...history, process };

@@ -93,8 +93,7 @@ export class Cache {
       this.#counts.hits += 1;
       return restoreAnswer(entry);
     }
-    const readToken = this.#inFlightReads.get(key) ?? Symbol(key);
-    this.#inFlightReads.set(key, readToken);
+    const readToken = this.#inFlightReads.getOrInsertComputed(key, () => Symbol(key));
     let newEntry: CacheEntry | undefined;
     try {
       const answer = await send(entry?.answer.etag);

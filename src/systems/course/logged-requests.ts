@@ -36,8 +36,7 @@ export class LoggedRequests {
   readonly #requestsByKey = new Map<string, Request[]>();
 
   add(coordinator: StoreContext, id: number, operation: Operation): void {
-    const requests = this.#requestsByKey.get(operation.key) ?? [];
-    this.#requestsByKey.set(operation.key, requests);
+    const requests = this.#requestsByKey.getOrInsertComputed(operation.key, () => []);
     requests.push({
       id,
       kind: operation.kind,

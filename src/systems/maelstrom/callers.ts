@@ -128,14 +128,12 @@ export class Callers {
   }
 
   #getClient(id: number): MaelstromClient {
-    const client = this.#clients.get(id) ?? {
+    return this.#clients.getOrInsertComputed(id, () => ({
       id,
       kafka: new KafkaClient(this.#kafkaLogKeys),
       pendingCall: undefined,
       queuedFinalCalls: [],
       messageCount: 0,
-    };
-    this.#clients.set(id, client);
-    return client;
+    }));
   }
 }

@@ -99,9 +99,7 @@ export class Session implements Simulator {
 
   /** Cached, because the page first requests the list and then has entries of it explained. */
   #getCachedFindings(playedRun: PlayedRun): readonly Finding[] {
-    const findings = this.#findingsByRun.get(playedRun) ?? findFailures(playedRun);
-    this.#findingsByRun.set(playedRun, findings);
-    return findings;
+    return this.#findingsByRun.getOrInsertComputed(playedRun, () => findFailures(playedRun));
   }
 
   getKeyHistory(runId: number, key: string): readonly Holding[] {

@@ -61,8 +61,7 @@ export class SequentialStore implements Service {
   }
 
   #write(key: string, value: Json): void {
-    const versions = this.#versions.get(key) ?? [];
-    this.#versions.set(key, versions);
+    const versions = this.#versions.getOrInsertComputed(key, () => []);
     versions.push({ firstState: this.#latestState, value });
     // Drop the versions that were already overwritten in the oldest readable state.
     while ((versions[1]?.firstState ?? Infinity) <= this.#latestState - REMEMBERED_STATES + 1)

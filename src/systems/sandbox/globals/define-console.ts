@@ -16,11 +16,8 @@ const DEFAULT_LABEL = 'default';
 export function defineConsole(loop: EventLoop, now: () => number) {
   // Several nodes can share this console, so its state is kept per node.
   const states = new WeakMap<NodeRuntime, ConsoleState>();
-  const getState = ({ node }: EventLoop): ConsoleState => {
-    const state = states.get(node) ?? { indent: '', counts: new Map(), startTimes: new Map() };
-    states.set(node, state);
-    return state;
-  };
+  const getState = ({ node }: EventLoop): ConsoleState =>
+    states.getOrInsertComputed(node, () => ({ indent: '', counts: new Map(), startTimes: new Map() }));
   const log = (...args: unknown[]): void => loop.node.note(`${getState(loop).indent}${formatLine(args)}`);
   const timeLog = (label = DEFAULT_LABEL, ...args: unknown[]): void =>
     log(`${label}: ${now() - (getState(loop).startTimes.get(label) ?? now())}ms`, ...args);

@@ -103,9 +103,7 @@ function toUnhandledError(value: unknown): unknown {
 }
 
 function getListeners(emitter: Emitter): Map<EventName, readonly Listener[]> {
-  const listenersByName = listenersByEmitter.get(emitter) ?? new Map<EventName, readonly Listener[]>();
-  listenersByEmitter.set(emitter, listenersByName);
-  return listenersByName;
+  return listenersByEmitter.getOrInsertComputed(emitter, () => new Map());
 }
 
 function addListener<T extends Emitter>(

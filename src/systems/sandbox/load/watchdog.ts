@@ -1,7 +1,6 @@
 /** Interrupts a custom protocol or service that loops forever, and finds the source line of the loop. */
 import { readFileSync } from 'node:fs';
 import type Inspector from 'node:inspector';
-import { createRequire } from 'node:module';
 import { availableParallelism, loadavg } from 'node:os';
 import { performance } from 'node:perf_hooks';
 import { createContext, Script } from 'node:vm';
@@ -64,11 +63,7 @@ function isDebugged(): boolean {
   const { execArgv, env } = process;
   // The inspector is slow to load, and without Node options it cannot be active.
   const mayHaveDebugger = execArgv.length > 0 || env['NODE_OPTIONS'] !== undefined;
-  return mayHaveDebugger && loadInspector().url() !== undefined;
-}
-
-function loadInspector(): typeof Inspector {
-  return createRequire(import.meta.url)('node:inspector') as typeof Inspector;
+  return mayHaveDebugger && process.getBuiltinModule('node:inspector').url() !== undefined;
 }
 
 /** Estimates the factor by which other threads and processes are slowing this thread down. */
@@ -119,7 +114,7 @@ function measureProcessSlowdown(): number {
  * @returns `file:line:column`; '' if it is stuck outside the script; `undefined` if `work` finished
  */
 export function findStuckLine(script: string, work: () => void): string | undefined {
-  const { Session } = loadInspector();
+  const { Session } = process.getBuiltinModule('node:inspector');
   const session = new Session();
   session.connect();
   session.post('Profiler.enable');

@@ -49,9 +49,7 @@ export function listTargets(
     if (index < fromIndex) continue;
     const context = needsContext ? lastRequests.get(server) : '';
     const likeness = JSON.stringify([kind, getService(client), getService(server), name, variant, context]);
-    const indexes = indexesByLikeness.get(likeness) ?? { first: index, last: index };
-    indexes.last = index;
-    indexesByLikeness.set(likeness, indexes);
+    indexesByLikeness.getOrInsert(likeness, { first: index, last: index }).last = index;
   }
   return [...indexesByLikeness].flatMap(([likeness, { first, last }]) =>
     [...new Set([first, last])].flatMap((index) => {

@@ -123,11 +123,9 @@ export class FindingFiles {
 
   #getName(finding: RaceFinding): string {
     const { key } = finding;
-    const known = this.#names.get(key);
-    if (known !== undefined) return known;
-    const slug = toFileName(finding);
-    const name = [...this.#names.values()].includes(slug) ? `${slug}-${this.#names.size + 1}` : slug;
-    this.#names.set(key, name);
-    return name;
+    return this.#names.getOrInsertComputed(key, () => {
+      const slug = toFileName(finding);
+      return [...this.#names.values()].includes(slug) ? `${slug}-${this.#names.size + 1}` : slug;
+    });
   }
 }

@@ -24,8 +24,7 @@ export class StartupTraffic {
 
   /** Call this in each tick from when the host is ready. */
   hasSettled(host: number, now: number): boolean {
-    const readyAt = this.#readyAt.get(host) ?? now;
-    this.#readyAt.set(host, readyAt);
+    const readyAt = this.#readyAt.getOrInsert(host, now);
     if (now - readyAt >= MAX_WAIT_MS) return true;
     if (now - Math.max(readyAt, this.#activeAt.get(host) ?? 0) < QUIET_MS) return false;
     return [...this.#connections.values()].every(({ client, isAnswered }) => client !== host || isAnswered);

@@ -17,9 +17,7 @@ const disks = new WeakMap<Kernel, CommandDisk>();
 
 /** Returns the disk of a kernel's commands. It outlives each of their processes. */
 export function getCommandDisk(kernel: Kernel, program: ServerProgram): CommandDisk {
-  const disk = disks.get(kernel) ?? new CommandDisk(kernel, program);
-  disks.set(kernel, disk);
-  return disk;
+  return disks.getOrInsertComputed(kernel, () => new CommandDisk(kernel, program));
 }
 
 /**

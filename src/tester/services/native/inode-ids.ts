@@ -15,9 +15,7 @@ export class InodeIds {
   }
 
   get(real: number): number {
-    const id = this.#ids.get(real) ?? this.#reals.push(real);
-    this.#ids.set(real, id);
-    return id;
+    return this.#ids.getOrInsertComputed(real, () => this.#reals.push(real));
   }
 
   findReal(id: number): number {

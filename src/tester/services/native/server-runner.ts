@@ -98,8 +98,7 @@ export class ServerRunner {
   }
 
   #openHost(options: ServerOptions): ServerHost {
-    const host = this.#hosts.get(options.hostKey) ?? this.#createHost(options);
-    this.#hosts.set(options.hostKey, host);
+    const host = this.#hosts.getOrInsertComputed(options.hostKey, () => this.#createHost(options));
     if (!options.keepsFiles) host.resetFiles((folder) => this.#fill(folder));
     else
       options.rot?.report(
@@ -124,8 +123,7 @@ export class ServerRunner {
 
   #createHost({ hostName, hasSharedSetUp, onDivergence }: ServerOptions): ServerHost {
     if (!hasSharedSetUp || !areSnapshotsEnabled()) return new ServerHost(undefined, onDivergence);
-    const snapshots = this.#snapshots.get(hostName) ?? new HostSnapshots(hostName);
-    this.#snapshots.set(hostName, snapshots);
+    const snapshots = this.#snapshots.getOrInsertComputed(hostName, () => new HostSnapshots(hostName));
     return new ServerHost(snapshots, onDivergence);
   }
 

@@ -30,8 +30,7 @@ export function isBinaryFile(file: string): boolean {
 
 export function openFiles(folder: string, selection: FileSelection): StoreReader {
   const { workingFolder, patterns, includes } = selection;
-  const known = originals.get(selection) ?? new Map<string, string>();
-  originals.set(selection, known);
+  const known = originals.getOrInsertComputed(selection, () => new Map<string, string>());
   const tables = new Map<string, string[]>();
   asStoreError(() => {
     for (const file of new Set(
@@ -42,8 +41,7 @@ export function openFiles(folder: string, selection: FileSelection): StoreReader
       const isOriginal = realpathSync.native(file) !== file;
       const record = (isOriginal && known.get(path)) || readRecord(path, file);
       if (isOriginal) known.set(path, record);
-      const records = tables.get(toFileShape(path)) ?? [];
-      tables.set(toFileShape(path), records);
+      const records = tables.getOrInsertComputed(toFileShape(path), () => []);
       records.push(record);
     }
   });

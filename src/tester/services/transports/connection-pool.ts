@@ -145,14 +145,12 @@ export class ConnectionPool<Own extends Link> {
   }
 
   #getServer(host: number): Server<Own> {
-    const server = this.#servers.get(host) ?? {
+    return this.#servers.getOrInsertComputed(host, () => ({
       idle: [],
       isProven: false,
       pausedUntil: 0,
       nextPauseMs: FIRST_PAUSE_MS,
-    };
-    this.#servers.set(host, server);
-    return server;
+    }));
   }
 
   #addIdle(server: Server<Own>, kept: Kept<Own>): void {

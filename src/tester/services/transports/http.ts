@@ -37,8 +37,7 @@ export function createHttpTransport(kernel: Kernel, process: KernelProcess): Tra
   const deliver: Deliver<HttpRoute> = ({ route, operation, host, context, fillTarget, interpret }, onEnd) => {
     const isRead = operation.kind === 'read';
     const id = `${nameRoute(operation)} ${host}`;
-    const filled = routes.get(id) ?? mapTexts(route, fillTarget);
-    routes.set(id, filled);
+    const filled = routes.getOrInsertComputed(id, () => mapTexts(route, fillTarget));
     let redirectCount = 0;
     let abort: (() => void) | undefined;
     const start = (request: AddressedRequest): void => {

@@ -82,8 +82,10 @@ export function createTemplateTransport<Route extends ResponseRules>(
 ): Transport {
   const { names, plan } = kernel;
   const references = plan.use === 'workload' ? plan.references : undefined;
-  const run = runs.get(names) ?? { numbers: new RequestNumbers(), longResponseCount: 0 };
-  runs.set(names, run);
+  const run = runs.getOrInsertComputed(names, () => ({
+    numbers: new RequestNumbers(),
+    longResponseCount: 0,
+  }));
   const send: Transport['send'] = (operation, { client: ownClient, host }, reply, context = {}) => {
     const { learned, onResend, deadline = Infinity } = context;
     const recordFailure = (text: string): void => {

@@ -56,9 +56,7 @@ export class PointNames {
       ? absolute.slice(folder.length + 1) || '.'
       : absolute;
     if (this.#masked.size > MAX_CACHED_PATHS) this.#masked.clear();
-    const masked = this.#masked.get(path) ?? this.#mask(path);
-    this.#masked.set(path, masked);
-    return masked;
+    return this.#masked.getOrInsertComputed(path, () => this.#mask(path));
   }
 
   #mask(path: string): string {

@@ -40,8 +40,7 @@ export class HostFiles {
 
   /** Returns the files of a process's host. They outlive the process. */
   static of(process: ServiceProcess): HostFiles {
-    const files = filesByKernel.get(process.kernel) ?? new HostFiles(process);
-    filesByKernel.set(process.kernel, files);
+    const files = filesByKernel.getOrInsertComputed(process.kernel, () => new HostFiles(process));
     files.#switchTo(process);
     return files;
   }

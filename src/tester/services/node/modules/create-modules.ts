@@ -32,8 +32,7 @@ export function createModules(serviceProcess: ServiceProcess): ModuleContext {
   registerNetwork({ process: serviceProcess, sockets, Socket, autoSelect });
   const requireBuiltin = (name: string): unknown => {
     const shortName = name.replace(/^node:/, '');
-    if (!modules.has(shortName)) modules.set(shortName, createModule(shortName));
-    return modules.get(shortName);
+    return modules.getOrInsertComputed(shortName, () => createModule(shortName));
   };
   const createModule = (name: string): unknown => {
     const factory = Object.hasOwn(SIMULATED_MODULES, name) ? SIMULATED_MODULES[name] : undefined;

@@ -1,5 +1,3 @@
-import { createRequire } from 'node:module';
-
 /** Built-in modules that use no clock, randomness or machine resources, so services can use the real ones. */
 const UNCHANGED_MODULES = new Set([
   'assert',
@@ -20,9 +18,7 @@ const UNCHANGED_MODULES = new Set([
   'util/types',
 ]);
 
-const nodeRequire = createRequire(import.meta.url);
-
 /** Returns Node's own module if it is safe to use in a simulation, and undefined otherwise. */
 export function requireUnchanged(name: string): unknown {
-  return UNCHANGED_MODULES.has(name) ? nodeRequire(`node:${name}`) : undefined;
+  return UNCHANGED_MODULES.has(name) ? process.getBuiltinModule(`node:${name}`) : undefined;
 }

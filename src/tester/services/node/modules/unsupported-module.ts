@@ -43,9 +43,7 @@ export function createUnsupportedModule(name: string, process: ServiceProcess): 
       // With a `then`, `await` would take the stub for a promise and call it. With the other two, bundlers
       // would take it for an ES module.
       if (key === 'then' || key === '__esModule' || key === 'default') return undefined;
-      const member = members.get(key) ?? createStub(`${path}.${key}`);
-      members.set(key, member);
-      return member;
+      return members.getOrInsertComputed(key, () => createStub(`${path}.${key}`));
     };
     return createStandIn({ get, use: throwUnsupported });
   };

@@ -1,6 +1,6 @@
 /** Has a workload's operations done by the user's adapter, and turns what it returns or throws into their results. */
 
-import { inspect, types } from 'node:util';
+import { inspect } from 'node:util';
 import { UNAVAILABLE } from '../../../../base/model/operation.ts';
 import type { Answer, ClientRequest } from '../../../../sim/scenario/protocol.ts';
 import { DELETED_KEY } from '../../../../sim/scenario/workload.ts';
@@ -88,7 +88,7 @@ function isConnectionError(error: unknown): boolean {
 
 /** `fetch` and other HTTP clients return a refusal instead of throwing it. */
 function findReturnedError(result: unknown): string | undefined {
-  if (types.isNativeError(result)) return `the error ${result.message}`;
+  if (Error.isError(result)) return `the error ${result.message}`;
   const { statusCode, status = statusCode, headers } = Object(result) as Readonly<Record<string, unknown>>;
   return typeof status === 'number' && headers !== undefined && status >= 300
     ? `a response with the status ${status}`
