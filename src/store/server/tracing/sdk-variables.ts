@@ -6,8 +6,10 @@
 import {
   AlwaysOffSampler,
   AlwaysOnSampler,
+  type BatchSpanProcessorOptions,
   ParentBasedSampler,
   type Sampler,
+  type SpanLimits,
   TraceIdRatioBasedSampler,
 } from '@opentelemetry/sdk-trace';
 
@@ -25,15 +27,15 @@ export function readSampler(): Sampler {
 }
 
 /** Our spans have neither events nor links. */
-export function readSpanLimits() {
-  const readLimit = (name: string) => readNumber(`SPAN_${name}`) ?? readNumber(name);
+export function readSpanLimits(): SpanLimits {
+  const readLimit = (name: string): number | undefined => readNumber(`SPAN_${name}`) ?? readNumber(name);
   return {
     attributeCountLimit: readLimit('ATTRIBUTE_COUNT_LIMIT') ?? 128,
     attributeValueLengthLimit: readLimit('ATTRIBUTE_VALUE_LENGTH_LIMIT') ?? Number.POSITIVE_INFINITY,
   };
 }
 
-export function readBatchLimits() {
+export function readBatchLimits(): Omit<BatchSpanProcessorOptions, 'exporter'> {
   return {
     maxQueueSize: readNumber('BSP_MAX_QUEUE_SIZE') ?? 2_048,
     maxExportBatchSize: readNumber('BSP_MAX_EXPORT_BATCH_SIZE') || 512,
