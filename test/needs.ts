@@ -20,6 +20,9 @@ export function anyProgram(...names: readonly string[]): Need {
   return { name: names.join(' or '), isMet: tryFindInstalled(names) !== undefined };
 }
 
+/** What `use: redis` starts. */
+export const REDIS = anyProgram('redis-server', 'valkey-server');
+
 const results = new Map<string, boolean>();
 
 /** What a shell command checks: a version, a library, a permission. */

@@ -39,7 +39,7 @@ const GROWING_INPUTS: readonly GrowingInput[] = [
     'run a.yaml',
     2,
     (scale) => ({
-      'a.yaml': 'services:\n  app: { use: redis }\nclients:\n  user: { file: a.js, envFile: .env }\n',
+      'a.yaml': 'services:\n  app: { use: smtp }\nclients:\n  user: { file: a.js, envFile: .env }\n',
       'a.js': '',
       '.env': repeatLines(100 * scale, (index) => `KEY${index}=${btoa(`${Math.sin(index)}`)}`),
     }),

@@ -75,6 +75,6 @@ export const OVERSIZED_INPUTS: Readonly<
   'many files of OpenAPI': [FLOW, () => ({ ...refer(2100), ...listFiles(2100, () => 'a: 1') })],
   'accepted keys': [
     'sweep a.yaml --accepted keys',
-    () => ({ 'a.yaml': 'services: { cache: { use: redis } }', keys: 'a\n'.repeat(MEGA) }),
+    () => ({ 'a.yaml': 'services: { mail: { use: smtp } }', keys: 'a\n'.repeat(MEGA) }),
   ],
 };

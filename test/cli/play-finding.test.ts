@@ -1,8 +1,8 @@
-import test from 'ava';
 import type { ServicesRun } from '../../src/tester/services/recording/services-run.ts';
+import { needs, REDIS, TRACER } from '../needs.ts';
 import { saveFinding, startUntil } from '../tester/race/counter.ts';
 
-test('play serves the run of a finding', async (t) => {
+needs(TRACER, REDIS).test('play serves the run of a finding', async (t) => {
   const { getOutput } = await startUntil(
     t,
     saveFinding(t, '/add').cwd,

@@ -5,12 +5,13 @@ import { join } from 'node:path';
 import { inflateRawSync } from 'node:zlib';
 import type { ExecutionContext } from 'ava';
 import { escapeText } from '../../src/runner/report/html/escape.ts';
-import { needs, TRACER } from '../needs.ts';
+import { needs, REDIS, TRACER } from '../needs.ts';
 import { writeProject } from '../tester/init/project.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import { runApplication } from './application.ts';
 
 const { test } = needs(TRACER);
+const { test: testShop } = needs(TRACER, REDIS);
 
 const draw = (seed: string, length: number): string =>
   createHash('shake256', { outputLength: length }).update(seed).digest('base64url').slice(0, length);
@@ -161,7 +162,7 @@ require('http').createServer(async (request, response) => {
   t.regex(readFileSync(join(folder, 'flow.mjs'), 'utf8'), /plan: process\.env\.PII/);
 });
 
-test('runs and searches that pass give no secret away', (t) => {
+testShop('runs and searches that pass give no secret away', (t) => {
   runAll(t, writeShop(t, ATOMIC), {
     'run orrery.yaml --trace': 0,
     'replay orrery.yaml': 0,
@@ -177,7 +178,7 @@ for (const [failure, check, status] of [
   ['an error', 'throw new Error(text)', 3],
   ['an exit status', 'console.error(text); process.exit(1)', 1],
 ] as const)
-  test(`a failure by ${failure} gives no secret away, and its shrunk scenario fails too`, (t) => {
+  testShop(`a failure by ${failure} gives no secret away, and its shrunk scenario fails too`, (t) => {
     runAll(t, writeShop(t, ATOMIC, check), {
       'run orrery.yaml': status,
       [SWEEP]: 1,
@@ -189,7 +190,7 @@ for (const [failure, check, status] of [
     });
   });
 
-test('a race gives no secret away, and keeps its key', (t) => {
+testShop('a race gives no secret away, and keeps its key', (t) => {
   const folder = writeShop(t, "await call('SET', 'count', all + (await call('GET', 'count')))");
   const saved = 'out/race/race-post-members-count.yaml';
   runAll(t, folder, {
@@ -208,7 +209,7 @@ test('a race gives no secret away, and keeps its key', (t) => {
   t.deepEqual(output.match(/(?<=accepted\.txt:)\d/g), ['3', '4', '5']);
 });
 
-test('the errors of the library give no secret away', (t) => {
+testShop('the errors of the library give no secret away', (t) => {
   const folder = writeShop(t, ATOMIC, 'throw new Error(text)');
   const script = `const { run, sweep } = require(process.argv[1]);
 run('orrery.yaml').catch(console.log).then(() => sweep('orrery.yaml', { seeds: 1 })).catch(console.log);`;

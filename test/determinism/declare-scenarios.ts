@@ -6,7 +6,7 @@ import { findTestcases } from '../../src/runner/open/find.ts';
 import { testcaseName } from '../../src/runner/open/testcase-name.ts';
 import { judgeRun } from '../../src/runner/run/judge-run.ts';
 import { loadTestcase } from '../../src/tester/load.ts';
-import { type Need, needs, TRACER } from '../needs.ts';
+import { type Need, needs, REDIS, TRACER } from '../needs.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 
 /**
@@ -43,7 +43,8 @@ export function declareScenarios({ withPrograms }: { readonly withPrograms: bool
 /** What a machine must have to run a scenario of `testcases`. */
 function listNeeds(file: string): readonly (Need | string)[] {
   const text = readFileSync(file, 'utf8');
-  const programs: string[] = text.match(/(?<=\bcommand: )[\w-]+/g) ?? [];
+  const programs: (Need | string)[] = text.match(/(?<=\bcommand: )[\w-]+/g) ?? [];
   if (/\buse: postgres\b/.test(text)) programs.push('initdb');
+  if (/\buse: redis\b/.test(text)) programs.push(REDIS);
   return programs.length === 0 ? [] : [TRACER, ...programs];
 }

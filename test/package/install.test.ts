@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, realpathSync, rmSync, statSync, w
 import { dirname, join } from 'node:path';
 import test from 'ava';
 import { deadLinks } from '../docs/dead-links.ts';
-import { needs } from '../needs.ts';
+import { needs, REDIS, TRACER } from '../needs.ts';
 import { freePorts, Running } from '../store/server/running.ts';
 import { InstalledPackage } from './installed.ts';
 
@@ -131,11 +131,14 @@ const COMMANDS: readonly (readonly [line: string, status: number, says: RegExp])
 ];
 
 for (const [line, status, says] of COMMANDS)
-  test.serial(`'orrery ${line}' works from the package`, (t) => {
-    const ended = installed.run(line.split(' '));
-    t.is(ended.status, status, ended.stdout + ended.stderr);
-    t.regex(ended.stdout + ended.stderr, says);
-  });
+  needs(...(line.includes('counted') ? [TRACER, REDIS] : [])).serial(
+    `'orrery ${line}' works from the package`,
+    (t) => {
+      const ended = installed.run(line.split(' '));
+      t.is(ended.status, status, ended.stdout + ended.stderr);
+      t.regex(ended.stdout + ended.stderr, says);
+    },
+  );
 
 needs('python3').serial(
   'both skeletons run from the package, which also has a copy of the Python library',

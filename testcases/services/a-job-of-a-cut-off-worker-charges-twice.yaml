@@ -3,7 +3,7 @@ why: The queue hears no more of the worker, and gives its job to another one; a 
 source: BullMQ documentation, Stalled Jobs
 seed: 2
 services:
-  redis: { command: redis-server --port 6379 }
+  redis: { use: redis }
   bank: { file: bank.js, port: 8080 }
 clients:
   cashier: { file: cashier.js, hosts: 2, env: { KEY: "no" } }

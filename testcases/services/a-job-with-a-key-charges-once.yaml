@@ -3,7 +3,7 @@ why: Another worker repeats the job with the same key, by which the bank knows i
 source: BullMQ documentation, Stalled Jobs
 seed: 2
 services:
-  redis: { command: redis-server --port 6379 }
+  redis: { use: redis }
   bank: { file: bank.js, port: 8080 }
 clients:
   cashier: { file: cashier.js, hosts: 2, env: { KEY: "yes" } }

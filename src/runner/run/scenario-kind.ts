@@ -1,5 +1,6 @@
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { findWorkloadPlan } from '../../sim/scenario/scenario.ts';
+import { isTraced } from '../../sim/scenario/services.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 
 /** Whether the hosts run external programs that speak Maelstrom's protocol. */
@@ -16,7 +17,7 @@ export function runsServices({ hosts }: Scenario): boolean {
 export function runsCommands(scenario: Scenario): boolean {
   return (
     runsMaelstrom(scenario) ||
-    scenario.hosts.some(({ process }) => process?.command !== undefined) ||
+    scenario.hosts.some(({ process }) => process && isTraced(process)) ||
     findWorkloadPlan(scenario)?.cli !== undefined
   );
 }

@@ -131,13 +131,8 @@ export class Nemesis {
   /** Returns those of the hosts that may have this fault now. */
   permit({ kind }: Fault, hosts: readonly number[]): readonly number[] {
     assert(SCRIPTED_KINDS.includes(kind), `a script cannot inject ${kind}; use a step without play`);
-    const { limits, scenario } = this.#context;
-    const needsDisk = kind === 'full' || kind === 'eio' || kind === 'disk';
-    const victims = hosts.filter(
-      (host) =>
-        this.choose('all').includes(host) &&
-        !(needsDisk && scenario.hosts[host - 1]?.process?.use === 'redis'),
-    );
+    const { limits } = this.#context;
+    const victims = hosts.filter((host) => this.choose('all').includes(host));
     const isSafe = limits.groups.every((group) => this.countSpareHosts(group, victims) >= 0);
     return isSafe && allows(limits, { kind, target: 'one' }) ? victims : [];
   }

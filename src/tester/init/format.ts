@@ -5,7 +5,6 @@ import { escapePlaceholders } from '../../sim/scenario/placeholders.ts';
 import { SERVER_PORTS } from '../../sim/scenario/services.ts';
 import { quoteWord } from '../../systems/process/command-words.ts';
 import { type Application, chooseFreeName, type Draft, type Server } from './draft.ts';
-import { isInstalled, joinWords } from './shell-line.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -186,21 +185,10 @@ function toServerFields({
   args,
   aliases,
 }: Server): Fields {
-  if (kind === 'redis' && isInstalled('redis-server')) {
-    const ownPort = port ?? SERVER_PORTS.redis;
-    const words = [
-      'redis-server',
-      '--port',
-      `${ownPort}`,
-      ...(password === undefined ? [] : ['--requirepass', password]),
-      ...args,
-    ];
-    return { command: joinWords(words), port: ownPort, aliases };
-  }
   const isUsual = kind === 'postgres' && (user ?? kind) === kind && database === kind;
   const account =
-    kind === 'redis' ? {} : { ...(isUsual ? {} : { database, user }), password, replicaSet, init, args };
-  return { use: kind, port: port === SERVER_PORTS[kind] ? undefined : port, ...account, aliases };
+    kind === 'redis' ? { password } : { ...(isUsual ? {} : { database, user }), password, replicaSet, init };
+  return { use: kind, port: port === SERVER_PORTS[kind] ? undefined : port, ...account, args, aliases };
 }
 
 function toApplicationFields(application: Application, shareEnv: (env: Fields) => Fields): Fields {

@@ -49,3 +49,17 @@ faults: [{ at: 10, crash: n0 }]
   t.is(scenario.protocol?.env?.['LEVEL'], 'debug');
   t.regex(formatScenario(scenario), /crash: n0 /);
 });
+
+test('a swarm draws no disk fault that a host would refuse', (t) => {
+  const listKinds = (app: string, faults: string) => {
+    const text = `services: { app: ${app} }\nswarm: { faults: ${faults} }\nheal: 1000\nend: 2000`;
+    return buildScenario(parseScenario(text, 'x.yaml'), 1).acts.map(({ kind }) => kind);
+  };
+  t.true(listKinds('{ file: a.js }', '[disk, rot, older, pause]').includes('set-disk'));
+  t.true(listKinds('{ file: a.js }', '[older]').includes('crash'));
+  t.false(listKinds('{ use: redis }', '[older]').includes('crash'));
+});
+
+test('Redis gives a scenario no start-up phase, so its faults count from tick 0', (t) => {
+  t.is(buildScenario(parseScenario(TEXT, 'x.yaml'), 1).startup, undefined);
+});

@@ -161,3 +161,20 @@ for (const [title, files, message] of [
   test(`a project with ${title} is refused`, (t) => {
     t.throws(() => draft(t, files), { name: 'UserError', message });
   });
+
+test('Redis gets use, with the port, the password and the arguments of its command', (t) => {
+  const cache = {
+    image: 'valkey/valkey',
+    command: 'valkey-server --port 7000 --requirepass open --appendonly yes',
+  };
+  const { services } = draft(t, {
+    ...nodeProject({ start: 'node .' }),
+    'compose.yaml': { services: { cache } },
+  });
+  t.deepEqual(services['cache'], {
+    use: 'redis',
+    port: 7000,
+    password: 'open',
+    args: ['--appendonly', 'yes'],
+  });
+});

@@ -375,7 +375,7 @@ export function createScenario(
   const servers = Object.fromEntries(
     stores.map((use) =>
       use === 'redis'
-        ? ['redis', { command: 'redis-server --save ""', port: 6379 }]
+        ? ['redis', { use }]
         : ['db', { use, database: 'app', user: 'app', password: 'secret' }],
     ),
   );

@@ -2,11 +2,11 @@ import { spawn } from 'node:child_process';
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { APPLICATION_FILE } from '../../../src/base/os/home.ts';
-import { needs } from '../../needs.ts';
+import { needs, TRACER } from '../../needs.ts';
 import { redisFor } from '../../runner/search/sweep/redis-server.ts';
 import { raceCounter, startUntil } from './counter.ts';
 
-needs('redis-server').serial(
+needs(TRACER, 'redis-server').serial(
   'race and explore give their results on the workers of a queue, and outlive the loss of one',
   async (t) => {
     const { url } = await redisFor(t);

@@ -2,11 +2,14 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { APPLICATION_FILE } from '../../../src/base/os/home.ts';
+import { needs, REDIS, TRACER } from '../../needs.ts';
 import { writeProject } from '../services/hosting/run-project.ts';
 import { testWith } from '../services/servers/installed.ts';
 import { raceCounter } from './counter.ts';
 
-testWith(['sh'], 'a finding has a scenario, a page and a test, and can be accepted', async (t) => {
+const { serial } = needs(TRACER, REDIS);
+
+serial('a finding has a scenario, a page and a test, and can be accepted', async (t) => {
   const { cwd, run, read } = raceCounter(t, 'POST', "/add&'x");
   const { status, stdout } = run('race', '--junit', 'race.xml', '--sarif', 'race.sarif', '--workers', '2');
   t.is(status, 1);
@@ -50,7 +53,7 @@ for (const [method, path, status, message] of [
   ['GET', '/read', 2, /routes that never wrote: GET \/read\n.*nothing could be tried/],
   ['POST', ':81/add', 2, /the flow fails without any race/],
 ] as const)
-  testWith(['sh'], `a flow of ${method} ${path} gives status ${status}`, async (t) => {
+  serial(`a flow of ${method} ${path} gives status ${status}`, async (t) => {
     const result = raceCounter(t, method, path).run('race', '--workers', '1');
     t.regex(result.stdout, message);
     t.is(result.status, status);
@@ -81,22 +84,18 @@ for (const [what, path, message, key, acceptedStatus] of [
     2,
   ],
 ] as const)
-  testWith(
-    ['sh'],
-    `${what} is no pass, and gives status ${acceptedStatus} once it is accepted`,
-    async (t) => {
-      const { cwd, run } = raceCounter(t, 'POST', path);
-      const { status, stdout } = run('race', '--workers', '1');
-      t.regex(stdout, message);
-      t.true(stdout.includes(`accept the key: skip ${key}\n`), stdout);
-      t.is(status, 2);
-      writeFileSync(join(cwd, 'orrery-accepted.txt'), `skip ${key}\n`);
-      t.is(run('race', '--workers', '1').status, acceptedStatus);
-    },
-  );
+  serial(`${what} is no pass, and gives status ${acceptedStatus} once it is accepted`, async (t) => {
+    const { cwd, run } = raceCounter(t, 'POST', path);
+    const { status, stdout } = run('race', '--workers', '1');
+    t.regex(stdout, message);
+    t.true(stdout.includes(`accept the key: skip ${key}\n`), stdout);
+    t.is(status, 2);
+    writeFileSync(join(cwd, 'orrery-accepted.txt'), `skip ${key}\n`);
+    t.is(run('race', '--workers', '1').status, acceptedStatus);
+  });
 
 for (const workers of ['1', '2'])
-  testWith(['sh'], `a search with --workers ${workers} that runs out of time is no pass`, async (t) => {
+  serial(`a search with --workers ${workers} that runs out of time is no pass`, async (t) => {
     const { status, stdout } = raceCounter(t, 'POST', '/incr').run(
       'race',
       '--workers',
@@ -108,18 +107,14 @@ for (const workers of ['1', '2'])
     t.is(status, 2);
   });
 
-testWith(
-  ['sh'],
-  'a line that a finding offers makes the search pass, and is kept in saved scenarios',
-  async (t) => {
-    const { cwd, run, read } = raceCounter(t, 'POST', '/two');
-    writeFileSync(join(cwd, 'orrery-accepted.txt'), 'ignore other\n');
-    t.regex(run('race', '--workers', '1').stdout, /accepted.txt: ignore a\n/);
-    t.regex(read('out/race/crash-post-two-a.yaml'), /accepted:\s+- ignore other/);
-    writeFileSync(join(cwd, 'orrery.yaml'), `${read('orrery.yaml')}\nrace: { accepted: [ignore a] }`);
-    t.regex(run('race', '--workers', '1').stdout, /ignored +other \(accepted\), a \(accepted\)\n +passed/);
-  },
-);
+serial('a line that a finding offers makes the search pass, and is kept in saved scenarios', async (t) => {
+  const { cwd, run, read } = raceCounter(t, 'POST', '/two');
+  writeFileSync(join(cwd, 'orrery-accepted.txt'), 'ignore other\n');
+  t.regex(run('race', '--workers', '1').stdout, /accepted.txt: ignore a\n/);
+  t.regex(read('out/race/crash-post-two-a.yaml'), /accepted:\s+- ignore other/);
+  writeFileSync(join(cwd, 'orrery.yaml'), `${read('orrery.yaml')}\nrace: { accepted: [ignore a] }`);
+  t.regex(run('race', '--workers', '1').stdout, /ignored +other \(accepted\), a \(accepted\)\n +passed/);
+});
 
 testWith(['sh'], 'without a store, a shared variable is found, and its fix is no pass', async (t) => {
   for (const [declaration, status] of [

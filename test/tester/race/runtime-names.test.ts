@@ -1,7 +1,7 @@
 import { copyFileSync, mkdirSync, symlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { runApplication } from '../../cli/application.ts';
-import { needs, TRACER } from '../../needs.ts';
+import { needs, REDIS, TRACER } from '../../needs.ts';
 import { writeProject } from '../init/project.ts';
 
 const SERVER = `const send = (command) => new Promise((resolve) => {
@@ -21,7 +21,7 @@ for (const [name, title, expected] of [
     /No source lines are shown, since the application has reported none/,
   ],
 ] as const)
-  needs(TRACER, 'curl').test(`a finding under a runtime named ${name} ${title}`, (t) => {
+  needs(TRACER, REDIS, 'curl').test(`a finding under a runtime named ${name} ${title}`, (t) => {
     const folder = writeProject(t, {
       'server.js': SERVER,
       'orrery.yaml': `services:

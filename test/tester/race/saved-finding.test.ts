@@ -4,7 +4,10 @@ import test from 'ava';
 import { race } from '../../../src/api/index.ts';
 import type { RaceSchedule, RaceStep } from '../../../src/sim/scenario/race-schedule.ts';
 import { hasFairSteps } from '../../../src/tester/race/fair-schedule.ts';
+import { needs, REDIS, TRACER } from '../../needs.ts';
 import { raceCounter, saveFinding, startUntil } from './counter.ts';
+
+const { serial } = needs(TRACER, REDIS);
 
 const STEPS: readonly RaceStep[] = [
   { start: 0 },
@@ -27,7 +30,7 @@ for (const [what, schedule, isStale] of [
   ['no schedule', undefined, false],
   ['a schedule that no longer fits', { ...PAIR, steps: STEPS.with(1, { hold: 0, statement: 9 }) }, true],
 ] as const)
-  test.serial(`a finding with ${what} is explained`, (t) => {
+  serial(`a finding with ${what} is explained`, (t) => {
     const { run, read } = saveFinding(t, '/add', schedule);
     const { status, stdout, stderr } = run('explain', 'orrery.yaml');
     t.regex(stdout, /A {2}GET count → nil.*key +race POST \/add count/s);
@@ -36,7 +39,7 @@ for (const [what, schedule, isStale] of [
     t.regex(read('out/orrery/1/report.html'), /<td>SET count 1/);
   });
 
-test.serial('replay filters the events of a finding, also by its second host', (t) => {
+serial('replay filters the events of a finding, also by its second host', (t) => {
   const { run } = saveFinding(t, '/add', { ...PAIR, from: { before: 1, copiedHost: 3 } });
   const { status, stdout } = run('replay', 'orrery.yaml', '--node', 'app2', '--kind', 'sent');
   const lines = stdout.trim().split('\n').slice(1);
@@ -48,7 +51,7 @@ test.serial('replay filters the events of a finding, also by its second host', (
   t.regex(stdout, /POST \/add/);
 });
 
-test.serial('shrink leaves a smaller schedule, which fails until the bug is fixed', (t) => {
+serial('shrink leaves a smaller schedule, which fails until the bug is fixed', (t) => {
   const { cwd, run, read } = saveFinding(t, '/add', {
     ...PAIR,
     from: { before: 1, repeats: 2, copiedHost: 3 },
@@ -66,7 +69,7 @@ test.serial('shrink leaves a smaller schedule, which fails until the bug is fixe
   t.is(status, 0);
 });
 
-test.serial('a schedule that leaves out a request does not fail a correct application', (t) => {
+serial('a schedule that leaves out a request does not fail a correct application', (t) => {
   const { run } = saveFinding(t, '/incr', { ...PAIR, steps: [{ start: 0 }, { settle: 'long' }] });
   const { status, stdout } = run('explain', 'orrery.yaml');
   t.regex(stdout, /not tried +the saved schedule/);
@@ -93,7 +96,7 @@ test('steps that a correct application could fail are unfair', (t) => {
     t.false(hasFairSteps({ ...PAIR, strategy }), strategy);
 });
 
-test.serial('the library writes pages, and scenarios whose schedules are played', async (t) => {
+serial('the library writes pages, and scenarios whose schedules are played', async (t) => {
   const { cwd, run } = raceCounter(t, 'POST', '/two');
   const result = await race(join(cwd, 'orrery.yaml'), { workers: 1, out: join(cwd, 'found') });
   t.is(result.report, join(cwd, 'found/race/index.html'));
@@ -109,7 +112,7 @@ for (const [signal, text, status] of [
   ['SIGINT', 'seed 1', 2],
   ['SIGKILL', 'reproduce', null],
 ] as const)
-  test.serial(`a search that gets ${signal} leaves its files`, async (t) => {
+  serial(`a search that gets ${signal} leaves its files`, async (t) => {
     const { cwd, read } = raceCounter(
       t,
       'POST',

@@ -130,7 +130,6 @@ function findPointRefusal(
       (!Array.isArray(hosts) || hosts.includes(number)) &&
       process &&
       !process.role &&
-      process.use !== 'redis' &&
       process.use !== 'workload',
   );
   return hasFiles
@@ -170,11 +169,6 @@ function findHostWithoutDisk(
   const plans = planServices(file).flatMap(({ number, process }) =>
     process && (!Array.isArray(hosts) || hosts.includes(number)) ? [process] : [],
   );
-  if (plans.some(({ use }) => use === 'redis'))
-    return {
-      problem: 'the small Redis keeps nothing on disk',
-      allowed: 'a real one, with command: redis-server',
-    };
   return needsOwnFiles && plans.some(isTraced)
     ? {
         problem: 'this fault is not simulated for a service with a command',

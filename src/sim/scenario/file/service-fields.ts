@@ -50,7 +50,7 @@ function oneOrMore(item: ReturnType<typeof text>, noun: string) {
 function serverName<const Name extends string>(names: readonly Name[]) {
   return scalar<Name>((input) => names.find((name) => name === input), {
     allowed:
-      'postgres, mysql or mongodb, as installed, or redis, a small simulated one; http or smtp, as a stand-in; any other server has a command, such as redis-server --port 6379',
+      'postgres, mysql, mongodb or redis, as installed; http or smtp, as a stand-in; any other server has a command, such as memcached -p 11211',
     words: names,
     json: { enum: names },
   });
@@ -185,8 +185,11 @@ const commandService = objectOf({
   ...serviceFields,
   ...actionFields,
 });
+const serverArgsField = optional(argsSchema, 'more command-line arguments of the server');
 const redisService = objectOf({
-  use: required(serverName(['redis']), 'built-in simulated server'),
+  use: required(serverName(['redis']), 'Redis or Valkey that is installed on this machine; it saves nothing'),
+  password: optional(text(0, 1000), 'password that clients must send'),
+  args: serverArgsField,
   ...hostFields,
   port: optional(integer(1, 65_535), 'port to listen on', SERVER_PORTS.redis),
   ...serviceFields,
@@ -230,7 +233,7 @@ const databaseService = objectOf({
     oneOrMore(pathOrCommand, 'file'),
     'scripts, or folders of scripts, that fill the new database, in order',
   ),
-  args: optional(argsSchema, 'more command-line arguments of the server'),
+  args: serverArgsField,
   files: optional(filesSchema, "files that each host gets; the server's own are in data/"),
   ...hostFields,
   port: optional(integer(1, 65_535), "port to listen on; the server's usual one by default"),

@@ -101,12 +101,12 @@ export function listServiceSources(bundleJson: string): readonly string[] {
 /** Returns the JavaScript that runs in the simulator for a plan, if there is any. */
 function bundleScript(scenarioFile: string, plan: ProcessPlan): BundledService | undefined {
   if (plan.file !== undefined) return bundleService(scenarioFile, plan.file);
-  if (plan.use === 'redis' || isStandIn(plan)) return readBuiltIn(plan.use);
+  if (isStandIn(plan)) return readBuiltIn(plan.use);
   if (plan.use !== 'workload' || plan.adapter === undefined) return undefined;
   return bundleService(scenarioFile, plan.adapter, ADAPTER_HOOK);
 }
 
-/** The prefix keeps a file named `redis` apart from the built-in server. */
+/** The prefix keeps a file named `http` apart from the stand-in. */
 function getScriptKey({ file, use }: ProcessPlan): string {
   return file ?? `use:${use}`;
 }
@@ -198,7 +198,7 @@ function createWatchdog(
   };
 }
 
-/** Built-in servers get an empty source map, so that traces only show positions in the user's code. */
+/** Stand-ins get an empty source map, so that traces only show positions in the user's code. */
 const EMPTY_SOURCE_MAP = JSON.stringify({ version: 3, sources: [], names: [], mappings: '' });
 
 function readBuiltIn(name: string): BundledService {

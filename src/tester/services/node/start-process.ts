@@ -23,7 +23,7 @@ export interface ServiceBundle {
    * Returns a promise if the code has a top-level `await`.
    */
   readonly evaluate: (globals: Globals, require: (name: string) => unknown) => unknown;
-  /** The folder with the service's code and data; undefined for a built-in server, which has no files. */
+  /** The folder with the service's code and data; undefined for a stand-in, which has no files. */
   readonly serviceFolder: ServiceFolder | undefined;
 }
 

@@ -1,10 +1,17 @@
-/** The entry of this folder: replaces the databases among the services of a scenario by commands. */
+/** The entry of this folder: replaces the installed servers of `use` among the services of a scenario by commands. */
 import { badInput, UserError } from '../../../base/os/user-error.ts';
-import { type DatabasePlan, isDatabase, type ProcessPlan } from '../../../sim/scenario/services.ts';
+import {
+  type DatabasePlan,
+  isDatabase,
+  type ProcessPlan,
+  type RedisPlan,
+} from '../../../sim/scenario/services.ts';
+import { lookUpTracer } from '../native/find-tracer.ts';
 import { type InitFile, readInitFiles } from './init-files.ts';
 import { planDatabase } from './plan.ts';
 import { withPostgresReadiness } from './postgres.ts';
 import { prepareDatabase } from './prepare.ts';
+import { planRedis } from './redis.ts';
 import { describeTrust } from './tls/offer.ts';
 
 /** By service. */
@@ -28,7 +35,7 @@ export function resolveDatabases(plans: Plans, initFiles: InitFiles): Plans {
     // Encoded, since braces in a variable are placeholders.
     if (plan.use === 'http')
       return { ...plan, env: { ROUTES: encodeURIComponent(JSON.stringify(plan.routes)) } };
-    if (isDatabase(plan)) return resolveDatabase(plan, initFiles[plan.service] ?? []);
+    if (isDatabase(plan) || plan.use === 'redis') return resolveServer(plan, initFiles[plan.service] ?? []);
     if (plan.command === undefined || trust === undefined) return plan;
     return { ...plan, env: { ...trust.env, ...plan.env }, runFiles: { ...plan.runFiles, ...trust.files } };
   };
@@ -37,9 +44,16 @@ export function resolveDatabases(plans: Plans, initFiles: InitFiles): Plans {
   );
 }
 
-function resolveDatabase(plan: DatabasePlan, initFiles: readonly InitFile[]): ProcessPlan {
+function resolveServer(plan: DatabasePlan | RedisPlan, initFiles: readonly InitFile[]): ProcessPlan {
   try {
-    return { ...prepareDatabase(planDatabase(plan, initFiles)), ...(plan.files && { files: plan.files }) };
+    const tracer = lookUpTracer();
+    if (tracer.kind === 'missing')
+      throw badInput(
+        `use: ${plan.use} starts the installed server, and so needs the tracer, which ${tracer.reason}`,
+      );
+    if (plan.use === 'redis') return planRedis(plan);
+    const command = prepareDatabase(planDatabase(plan, initFiles), tracer.path);
+    return { ...command, ...(plan.files && { files: plan.files }) };
   } catch (error) {
     throw error instanceof UserError ? badInput(`${plan.service}: ${error.message}`) : error;
   }

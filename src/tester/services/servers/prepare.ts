@@ -11,7 +11,6 @@ import type { CommandPlan } from '../../../sim/scenario/services.ts';
 import { splitCommand } from '../../../systems/process/command-words.ts';
 import { getLauncher } from '../../../systems/process/launcher.ts';
 import { PrepareError, ProgramError } from '../../../systems/process/program-error.ts';
-import { lookUpTracer } from '../native/find-tracer.ts';
 import { removeTree } from '../native/host-folder.ts';
 import { PreparedFolder } from '../native/prepared-folder.ts';
 import { PROJECT_MOUNT, ROOT_MARK } from '../native/project.ts';
@@ -29,12 +28,10 @@ const folders = new Map<string, string>();
  * Returns the command, to be started in its prepared folder.
  * @throws UserError if it cannot be prepared
  */
-export function prepareDatabase(database: DatabaseCommand): CommandPlan {
+export function prepareDatabase(database: DatabaseCommand, tracerPath: string): CommandPlan {
   const { prepare, files, initFiles, programs, ...plan } = database;
-  const tracer = lookUpTracer();
-  if (tracer.kind === 'missing') throw badInput(`a real database needs the tracer, which ${tracer.reason}`);
-  const key = computeKey(database, tracer.path);
-  const cwd = folders.get(key) ?? createFolder(key, database, tracer.path);
+  const key = computeKey(database, tracerPath);
+  const cwd = folders.get(key) ?? createFolder(key, database, tracerPath);
   folders.set(key, cwd);
   return { ...plan, cwd };
 }

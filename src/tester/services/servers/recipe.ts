@@ -61,7 +61,7 @@ export function findInstalled(names: readonly string[], from: Package, firstFold
   throw badInput(`${names[0]} is not installed, or not in PATH; install it with: ${formatInstall(from)}`);
 }
 
-function formatInstall({ apt, dnf, conda }: Package): string {
+export function formatInstall({ apt, dnf, conda }: Package): string {
   if (apt !== undefined && existsSync('/usr/bin/apt-get')) return `sudo apt-get install ${apt}`;
   if (dnf !== undefined && existsSync('/usr/bin/dnf')) return `sudo dnf install ${dnf}`;
   return `conda install -c conda-forge ${conda}`;

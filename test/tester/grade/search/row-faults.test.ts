@@ -70,9 +70,9 @@ test('behind proxies, new leaders are sought among the hosts with the data', (t)
   );
 });
 
-test('a host without a disk does not keep the other disks from filling', (t) => {
+test('Redis does not keep the other disks from filling', (t) => {
   const { build } = parse({ service: 'hosts: 2 }, cache: { use: redis', swarm: 'failover: 100' });
-  t.like(playRow(build, findRow(build, 'full-all'))[0], { kind: 'set-disk', hosts: { numbers: [1, 2] } });
+  t.like(playRow(build, findRow(build, 'full-all'))[0], { kind: 'set-disk', hosts: { numbers: [1, 2, 3] } });
 });
 
 test('the extra client changes no key if each key has a single writer', (t) => {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import { stringify } from 'yaml';
 import { runApplication } from '../../../cli/application.ts';
-import { anyProgram, needs, succeeds, TRACER } from '../../../needs.ts';
+import { anyProgram, needs, REDIS, succeeds, TRACER } from '../../../needs.ts';
 import { IS_SOAK } from '../../../soak.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
 import { type Files, writeProject } from '../../init/project.ts';
@@ -99,31 +99,34 @@ serial('an upload that the description omits is sent', (t) => {
   t.regex(run('flow'), /reaches 1 of 1/);
 });
 
-serial('a key names the declared route, also when saved, and the key with the slug still accepts', (t) => {
-  const { folder, run } = openProject(t, {
-    'orrery.yaml': stringify({
-      services: { redis: { use: 'redis' }, app: { file: 'server.cjs', port: 80, after: 'redis' } },
-      clients: { user: { command: 'curl -fsX POST app/ponds/lily/visits' } },
-    }),
-    'openapi.yaml': 'openapi: 3.1.0\npaths: { "/ponds/{slug}/visits": { post: {} } }',
-    // Each of the five commands would bundle and load a package for Redis anew.
-    'server.cjs': `async function call(...words) {
+needs(TRACER, REDIS, 'curl').serial(
+  'a key names the declared route, also when saved, and the key with the slug still accepts',
+  (t) => {
+    const { folder, run } = openProject(t, {
+      'orrery.yaml': stringify({
+        services: { redis: { use: 'redis' }, app: { file: 'server.cjs', port: 80, after: 'redis' } },
+        clients: { user: { command: 'curl -fsX POST app/ponds/lily/visits' } },
+      }),
+      'openapi.yaml': 'openapi: 3.1.0\npaths: { "/ponds/{slug}/visits": { post: {} } }',
+      // Each of the five commands would bundle and load a package for Redis anew.
+      'server.cjs': `async function call(...words) {
         const socket = require('net').connect(6379, 'redis');
         socket.write(['*' + words.length, ...words.flatMap((word) => ['$' + word.length, word]), ''].join('\\r\\n'));
         return String(await require('events').once(socket, 'data').finally(() => socket.end())).split('\\r\\n')[1];
       }
       require('http').createServer(async (_, response) => response.end(await call('SET', 'n', String(+(await call('GET', 'n')) + 1)))).listen(80)`,
-  });
-  const race = () => run('race', '--quick', '--workers', '1');
-  const output = race();
-  const [line = '', key = ''] = /key +(race .*)/.exec(output) ?? [];
-  t.regex(key, /^race POST \/ponds\/\?\/visits /);
-  t.true(run(/out\S*\.yaml/.exec(output)?.[0] ?? '').includes(line));
-  for (const slug of ['?', 'lily', 'rose']) {
-    writeFileSync(join(folder, 'orrery-accepted.txt'), key.replace('?', slug));
-    t.is(/ passed: /.test(race()), slug !== 'rose', slug);
-  }
-});
+    });
+    const race = () => run('race', '--quick', '--workers', '1');
+    const output = race();
+    const [line = '', key = ''] = /key +(race .*)/.exec(output) ?? [];
+    t.regex(key, /^race POST \/ponds\/\?\/visits /);
+    t.true(run(/out\S*\.yaml/.exec(output)?.[0] ?? '').includes(line));
+    for (const slug of ['?', 'lily', 'rose']) {
+      writeFileSync(join(folder, 'orrery-accepted.txt'), key.replace('?', slug));
+      t.is(/ passed: /.test(race()), slug !== 'rose', slug);
+    }
+  },
+);
 
 for (const [use, need] of [
   ['postgres', anyProgram('postgres')],

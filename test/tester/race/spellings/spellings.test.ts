@@ -44,10 +44,7 @@ for (const { server, spelling, bugs } of IS_SOAK ? table : sample)
       );
       const scenario = {
         services: {
-          db:
-            server === 'redis'
-              ? { command: 'redis-server --save ""', port: 6379 }
-              : { use: server, database: 'app' },
+          db: { use: server, ...(server !== 'redis' && { database: 'app' }) },
           app: {
             command: 'node spellings/server.cjs',
             cwd,

@@ -1,7 +1,8 @@
+import { TINY_CACHE_YAML } from '../tiny-cache.ts';
 import { runProject, testTraced as test } from './run-project.ts';
 
 const toScenario = (fields: string): string =>
-  `services: { idle: { use: redis } }\nclients: { user: { command: sh -ex check.sh, hosts: 2, ${fields} } }`;
+  `services: { idle: ${TINY_CACHE_YAML} }\nclients: { user: { command: sh -ex check.sh, hosts: 2, ${fields} } }`;
 
 test('each host has its own mounts and volumes, and a mount shows the same files as the project', async (t) => {
   const mounts = '{ /usr/src/shop/app: ., /etc/shop.conf: a.txt, /run/secrets/key: a.txt, b.txt: a.txt }';

@@ -89,12 +89,3 @@ always('ran', false); setTimeout(() => execSync('ls'), 10);`;
   const scenario = loadPrograms(t, { app }, { end: 100 });
   t.is((await runInMacrotask(() => judgeRun(scenario))).met, 'no');
 });
-
-test('a swarm draws no disk fault for a host that has no disk', (t) => {
-  const swarm = { faults: ['disk', 'rot', 'older', 'pause'] };
-  const load = (app: object) =>
-    loadPrograms(t, { code: '' }, { services: { app }, swarm, heal: 1000, end: 2000 });
-  const listKinds = (app: object) => new Set(load(app).acts.map(({ kind }) => kind));
-  t.true(listKinds({ file: 'code.mjs' }).has('set-disk'));
-  t.false(listKinds({ use: 'redis' }).has('set-disk'));
-});

@@ -12,6 +12,7 @@ import { chooseFrames } from '../../../../src/tester/services/native/origins/cho
 import { needs, TRACER } from '../../../needs.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
 import { load, tell } from '../explain/traffic/tell.ts';
+import { TINY_CACHE, TINY_CACHE_YAML } from '../tiny-cache.ts';
 import { createFiles } from './files/run-command.ts';
 
 /** Plays it twice from one snapshot: with idle hooks, and with the tracking started when a client connects. */
@@ -23,7 +24,7 @@ async function checkLines(
 ): Promise<void> {
   const text = JSON.stringify({
     title: 'lines',
-    services: { redis: { use: 'redis' }, app: { command, after: 'redis', ready: { output: 'ready' } } },
+    services: { redis: TINY_CACHE, app: { command, after: 'redis', ready: { output: 'ready' } } },
     clients: { user: { file: 'user.mjs', start: 100 } },
   });
   const user =
@@ -82,7 +83,7 @@ setTimeout(() => console.log(Math.random()), 1200);`,
 needs(TRACER).serial(
   'a queued callback does not get the line that has released its connection',
   async (t) => {
-    const scenario = `services: { redis: { use: redis }, app: { command: node app.cjs, after: redis } }
+    const scenario = `services: { redis: ${TINY_CACHE_YAML}, app: { command: node app.cjs, after: redis } }
 clients: { user: { command: "sh -c 'sleep 1; false'" } }`;
     const { traffic } = await tell(t, scenario, {
       'lib/node_modules/pg-pool/index.js': `const socket = require('node:net').connect(6379, 'redis'), queue = [];

@@ -46,14 +46,14 @@ test('a test that expects claims fails if no run reaches one of its goals', asyn
 });
 
 test('services and faults of their hosts are options as they are written, with no type of their own', async (t) => {
-  const named = { shop, redis: { use: 'redis' } };
+  const named = { shop, mail: { use: 'smtp' } };
   const { runs } = await simulate(
     {
       services: named,
       seeds: 1,
       faults: [
-        { at: 5, crash: 'redis1' },
-        { at: 6, partition: [['shop1'], ['redis1']], until: 9 },
+        { at: 5, crash: 'mail1' },
+        { at: 6, partition: [['shop1'], ['mail1']], until: 9 },
         { at: 7, operation: { put: 'GET /', value: '', by: 'shop1' } },
       ],
     },

@@ -39,7 +39,7 @@ const UNSETTLED_AWAIT_STATUS = 13;
 let currentProcess: ServiceProcess | undefined;
 
 interface ProcessOptions {
-  /** The folder with the service's code; undefined for a built-in server, which has no user files. */
+  /** The folder with the service's code; undefined for a stand-in, which has no user files. */
   readonly serviceFolder: ServiceFolder | undefined;
   /** Returns where in the user's code an error was created, or an empty string. */
   readonly locateError: (error: Error) => string;

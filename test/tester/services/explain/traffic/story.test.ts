@@ -5,10 +5,11 @@ import { runAndJudge } from '../../../../../src/runner/run/judge-run.ts';
 import { describeTraffic } from '../../../../../src/tester/services/explain/traffic/describe-traffic.ts';
 import { formatTrafficStory } from '../../../../../src/tester/services/report/traffic-story.ts';
 import { needs, TRACER } from '../../../../needs.ts';
+import { TINY_CACHE_YAML } from '../../tiny-cache.ts';
 import { load, sendAtOnce, tell } from './tell.ts';
 
 const SCENARIO = `services:
-  redis: { use: redis }
+  redis: ${TINY_CACHE_YAML}
   app: { file: app.cjs, port: 8080 }
 clients:
   user: { file: user.mjs, start: 100 }

@@ -1,4 +1,5 @@
 import test, { type ExecutionContext } from 'ava';
+import { TINY_CACHE_YAML } from '../../tiny-cache.ts';
 import { runProject, testTraced } from '../run-project.ts';
 
 const SERVER = `import http from 'node:http';
@@ -10,7 +11,7 @@ const ask = (path: string) =>
   `import http from 'node:http'; http.get('http://server/${path}', { agent: false }, (response) => response.resume()).on('error', () => {});`;
 
 function run(t: ExecutionContext, client: string, fields = '', how = 'file: client.mjs, after: server') {
-  const scenario = `services: { server: { file: server.mjs, port: 80 }, redis: { use: redis } }
+  const scenario = `services: { server: { file: server.mjs, port: 80 }, redis: ${TINY_CACHE_YAML} }
 clients: { client: { ${how} } }\n${fields}`;
   return runProject(t, scenario, { 'server.mjs': SERVER, 'client.mjs': client });
 }

@@ -1,7 +1,8 @@
 import { needs, TRACER } from '../../../../needs.ts';
 import { runProject } from '../../hosting/run-project.ts';
+import { TINY_CACHE_YAML } from '../../tiny-cache.ts';
 
-const SCENARIO = 'services: { redis: { use: redis } }\nclients: { look: { command: node look.mjs } }';
+const SCENARIO = `services: { idle: ${TINY_CACHE_YAML} }\nclients: { look: { command: node look.mjs } }`;
 const LISTEN = `
   import { execSync } from 'node:child_process';
   import { createSocket } from 'node:dgram';

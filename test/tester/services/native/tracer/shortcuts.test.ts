@@ -3,10 +3,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { needs, TRACER } from '../../../../needs.ts';
 import { runProject } from '../../hosting/run-project.ts';
+import { TINY_CACHE_YAML } from '../../tiny-cache.ts';
 import { compile } from './record-program.ts';
 
 const withClient = (command: string) =>
-  `services: { redis: { use: redis } }\nclients: { app: { command: ${command} } }`;
+  `services: { redis: ${TINY_CACHE_YAML} }\nclients: { app: { command: ${command} } }`;
 
 needs(TRACER, 'go', 'cc').test(
   'while C code waits, a goroutine is no later than on a real machine',

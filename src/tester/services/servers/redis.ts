@@ -1,0 +1,37 @@
+/** Turns a service with `use: redis` into an ordinary command. Unlike a database, it has no data to prepare. */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { badInput } from '../../../base/os/user-error.ts';
+import { type CommandPlan, type RedisPlan, SERVER_PORTS } from '../../../sim/scenario/services.ts';
+import { quoteWord } from '../../../systems/process/command-words.ts';
+import { tryFindProgram } from '../../../systems/process/find-program.ts';
+import { getLauncher } from '../../../systems/process/launcher.ts';
+import { ROOT_MARK } from '../native/project.ts';
+import { formatInstall } from './recipe.ts';
+
+const PACKAGE = { apt: 'redis-server', dnf: 'valkey', conda: 'redis-server' };
+
+/** Nothing is saved. Protected mode would refuse other hosts under `addresses: real`. */
+const SETTINGS = ['--save', '', '--bind', '0.0.0.0', '--protected-mode', 'no', '--loglevel', 'warning'];
+
+/** @throws UserError if no server is installed */
+export function planRedis(plan: RedisPlan): CommandPlan {
+  const { use, port = SERVER_PORTS[use], password, args = [], ...fields } = plan;
+  // Links are not resolved: Debian's lead to `redis-check-rdb`, which acts by the name that it is started with.
+  const server = tryFindProgram('redis-server') ?? tryFindProgram('valkey-server');
+  if (server === undefined)
+    throw badInput(
+      `neither redis-server nor valkey-server is installed and in PATH; install one with: ${formatInstall(PACKAGE)}`,
+    );
+  const login = password === undefined ? [] : ['--requirepass', password];
+  const words = [resolve(server), '--port', `${port}`, ...SETTINGS, ...login, ...args];
+  return { ...fields, port, command: words.map(quoteWord).join(' '), cwd: createEmptyProject() };
+}
+
+/** In the user's project, the server would load any `dump.rdb` that lies there. */
+function createEmptyProject(): string {
+  const folder = join(getLauncher().folder, 'redis');
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(join(folder, ROOT_MARK), '');
+  return folder;
+}
