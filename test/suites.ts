@@ -22,7 +22,14 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'cli',
-    folders: ['cli', 'runner/open', 'runner/search/sweep', 'systems/protocol/load', 'systems/sandbox/load'],
+    folders: [
+      'cli',
+      'runner/open',
+      'runner/search/queue',
+      'runner/search/sweep',
+      'systems/protocol/load',
+      'systems/sandbox/load',
+    ],
     batchSize: 16,
   },
   {

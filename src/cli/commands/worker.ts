@@ -6,7 +6,7 @@ import { parseWorkerCount } from '../parse-number.ts';
 /** Much longer than a busy machine is likely to stall this process. */
 const DEFAULT_LEASE = '10s';
 
-/** The `worker` command: runs batches from a Redis queue, for a `sweep --queue` started elsewhere. */
+/** The `worker` command: runs jobs from Redis, for searches that were started elsewhere with `--queue`. */
 export const workerCommand = defineCommand({
   command: 'worker',
   describe: 'run jobs for a search that was started with --queue',

@@ -1,7 +1,8 @@
 /** Helpers for the Redis URL given in `--queue`: validating it, masking its password, and connecting. */
 
 import { badInput, badUsage } from '../../base/os/user-error.ts';
-import { Broker, QueueError } from '../../runner/search/sweep/queue/broker.ts';
+import { Broker, QueueError } from '../../runner/search/queue/broker.ts';
+import { sanitize } from '../../sim/trace/format/name.ts';
 import { err } from '../output.ts';
 
 const ALLOWED_URLS =
@@ -46,4 +47,17 @@ export async function connectToRedis(url: string): Promise<Broker> {
     if (error instanceof QueueError) throw badInput(error.message);
     throw error;
   }
+}
+
+/** Converts an error reply of Redis, such as that it is out of memory. Returns any other error unchanged. */
+export function toRedisUserError(error: unknown): unknown {
+  return error instanceof Error && error.name === 'ReplyError'
+    ? badInput(`Redis refused a command of the search: ${error.message}`)
+    : error;
+}
+
+/** Prints a line that may quote another machine. */
+export function printQueueNote(text: string): void {
+  err.clearProgress();
+  err.line(sanitize(text));
 }

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { ExecutionContext } from 'ava';
 import test from 'ava';
-import { Broker } from '../../../src/runner/search/sweep/queue/broker.ts';
-import { SweepRegistry } from '../../../src/runner/search/sweep/queue/sweep-registry.ts';
+import { Broker } from '../../../src/runner/search/queue/broker.ts';
+import { SearchRegistry } from '../../../src/runner/search/queue/registry.ts';
 import { needs } from '../../needs.ts';
 import { redisFor } from '../../runner/search/sweep/redis-server.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
@@ -63,7 +63,8 @@ withRedis('a worker of another build exits with the reason', async (t) => {
   const broker = await Broker.connect(redis.url, () => {});
   t.teardown(() => broker.close());
   const build = { version: '0.0.1', program: 'another', digest: 'd', node: 'n' };
-  await new SweepRegistry(broker).register({
+  await new SearchRegistry(broker).register({
+    kind: 'sweep',
     id: 'a',
     name: 'old',
     build,

@@ -5,9 +5,10 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { ExecutionContext } from 'ava';
-import { Broker } from '../../../src/runner/search/sweep/queue/broker.ts';
-import { SweepRegistry } from '../../../src/runner/search/sweep/queue/sweep-registry.ts';
+import { Broker } from '../../../src/runner/search/queue/broker.ts';
+import { SearchRegistry } from '../../../src/runner/search/queue/registry.ts';
 import { needs, TRACER } from '../../needs.ts';
+import { freezeAmidJob } from '../../runner/search/queue/watch-redis.ts';
 import { redisFor } from '../../runner/search/sweep/redis-server.ts';
 import { writeProject } from '../../tester/services/hosting/run-project.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
@@ -58,13 +59,14 @@ swarm: { rounds: 1, faults: [crash], failover: 300, busy: false }`;
 
     const broker = await Broker.connect(url, () => {});
     t.teardown(() => broker.close());
-    const sent = JSON.stringify(await new SweepRegistry(broker).list());
+    const sent = JSON.stringify(await new SearchRegistry(broker).list());
     t.regex(sent, /"baseline"/);
     t.notRegex(sent, /a-private-value|createServer/);
 
     const lost = startWorker(t, copy(), url);
     const journal = join(own, 'out/sweep/orrery/journal.ndjson');
     await until(() => existsSync(journal) && readFileSync(journal, 'utf8').split('\n').length > 2);
+    await freezeAmidJob(broker, lost.child);
     lost.child.kill('SIGKILL');
     startWorker(t, copy(), url);
     const local = await follow([...args, '--workers', '1', '--out', 'here'], own);

@@ -10,8 +10,6 @@ export interface Assignment {
 
 /** Where a worker pool gets its batches. */
 export interface BatchSource {
-  /** Whether more batches may arrive after `take` has returned `undefined`. */
-  readonly mayRefill: boolean;
   take(): Assignment | undefined;
   /** Puts back the seeds that a crashed worker had not reported. They are handed out again one at a time. */
   requeue(batch: Batch): void;
@@ -38,7 +36,6 @@ interface TestcaseQueue {
  * of time, and batches get smaller toward the end so that all workers finish at about the same time.
  */
 export class Backlog implements BatchSource {
-  readonly mayRefill = false;
   readonly #queues: readonly TestcaseQueue[];
   /** Number of worker processes. With a Redis queue, it is updated as machines come and go. */
   workerCount: number;

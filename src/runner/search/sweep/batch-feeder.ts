@@ -41,7 +41,7 @@ export class BatchFeeder implements Execution {
       this.#resolve = resolve;
       this.#reject = reject;
     });
-    this.assignIdleWorkers();
+    this.#assignIdleWorkers();
   }
 
   stop(): void {
@@ -50,8 +50,7 @@ export class BatchFeeder implements Execution {
     this.#resolve();
   }
 
-  /** Call this when the source has new batches. */
-  assignIdleWorkers(): void {
+  #assignIdleWorkers(): void {
     for (const worker of this.#idleWorkers) {
       const assignment = this.#isStopped ? undefined : this.#source.take();
       if (assignment === undefined) break;
@@ -60,7 +59,7 @@ export class BatchFeeder implements Execution {
         this.stop();
       });
     }
-    if (!this.#source.mayRefill && this.#idleWorkers.size === this.#workers.length) this.stop();
+    if (this.#idleWorkers.size === this.#workers.length) this.stop();
   }
 
   async #run(worker: BatchWorker, { batch, isolated }: Assignment): Promise<void> {
@@ -79,6 +78,6 @@ export class BatchFeeder implements Execution {
       if (crashed) this.#onResult(crashed, /* durationMs */ 0);
     }
     this.#idleWorkers.add(worker);
-    this.assignIdleWorkers();
+    this.#assignIdleWorkers();
   }
 }

@@ -6,8 +6,20 @@ import { INSTALL_ROOT, version } from '../../../base/os/home.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { readScenarioFile } from '../../open/parse/scenario-file.ts';
 import { runsCommands } from '../../run/scenario-kind.ts';
-import type { Build } from './queue/sweep-registry.ts';
 import { runSeed } from './run-seed.ts';
+
+/** Everything that could make a run's result differ between machines. Workers join only matching sweeps. */
+export interface Build {
+  readonly version: string;
+  /** A hash of the program's bundle. */
+  readonly program: string;
+  /** The digest of a fixed probe run, which should be the same everywhere. */
+  readonly digest: string;
+  /** The version of Node.js. Only used in messages: it may differ as long as the digests match. */
+  readonly node: string;
+  /** As in `process.arch`. A sweep or search has one only if it runs real programs, whose runs depend on it. */
+  readonly processor?: string;
+}
 
 /**
  * A short scenario that exercises most of the simulator. Two machines may share a sweep only if they get the
@@ -44,4 +56,26 @@ export function identifyProcessor(scenarios: readonly Scenario[]): { readonly pr
 export function hashProgram(): string {
   const bundle = join(INSTALL_ROOT, 'dist', 'orrery.cjs');
   return createHash('sha256').update(readFileSync(bundle)).digest('hex').slice(0, 16);
+}
+
+export function needsOtherProcessor({ processor }: Build, localBuild: Build): boolean {
+  return processor !== undefined && processor !== localBuild.processor;
+}
+
+/** Returns why two builds are incompatible, or `undefined` if their results can be combined. */
+export function describeMismatch(sweepBuild: Build, localBuild: Build): string | undefined {
+  if (sweepBuild.version !== localBuild.version)
+    return `the sweep uses version ${sweepBuild.version}, but this machine has ${localBuild.version}`;
+  if (sweepBuild.program !== localBuild.program)
+    return `the sweep uses build ${sweepBuild.program}, but this machine has ${localBuild.program}`;
+  if (needsOtherProcessor(sweepBuild, localBuild))
+    return (
+      `its real programs repeat a seed only on one kind of processor, which is ${sweepBuild.processor}, ` +
+      `but this machine has ${localBuild.processor}`
+    );
+  if (sweepBuild.digest === localBuild.digest) return undefined;
+  return (
+    `a probe run has digest ${sweepBuild.digest} under the sweep's Node.js ${sweepBuild.node}, ` +
+    `but ${localBuild.digest} under Node.js ${localBuild.node} here`
+  );
 }

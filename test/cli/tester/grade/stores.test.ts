@@ -7,6 +7,8 @@ import { APPLICATION_FILE } from '../../../../src/base/os/home.ts';
 import { gradeStores } from '../../../../src/tester/grade/grade-search.ts';
 import type { GradeReport } from '../../../../src/tester/grade/report/report.ts';
 import { needs } from '../../../needs.ts';
+import { connect } from '../../../runner/search/queue/scripted-queue.ts';
+import { freezeAmidJob } from '../../../runner/search/queue/watch-redis.ts';
 import { redisFor } from '../../../runner/search/sweep/redis-server.ts';
 import { IS_SOAK } from '../../../soak.ts';
 import { formatStoreScenario, LOG_STORE } from '../../../tester/grade/search/stores.ts';
@@ -64,6 +66,7 @@ needs('redis-server').serial(
     t.like(local.stores[0]?.codeCoverage, { files: [{ file: 'ann/store.js' }], notMeasured: [] });
     const remote = grade('--queue', url);
     await remote.waitFor(/ann, store 1 of 2: \d+ rows planned.*no fault: .* \(1 run so far\)/s);
+    await freezeAmidJob(await connect(t, url), lost.child);
     lost.child.kill('SIGKILL');
     await remote.waitFor(/is silent/);
     t.deepEqual(await collect(remote), local);

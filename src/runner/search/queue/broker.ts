@@ -1,7 +1,7 @@
 import { createRequire } from 'node:module';
 import type * as BullMq from 'bullmq';
 import type * as IoRedis from 'ioredis';
-import { checkOptionalPackages } from '../../../../base/os/optional-packages.ts';
+import { checkOptionalPackages } from '../../../base/os/optional-packages.ts';
 
 /** Thrown if Redis is unreachable or its client packages are not installed. The message says what to do. */
 export class QueueError extends Error {
@@ -15,19 +15,21 @@ const RETRY_DELAY_STEP_MS = 50;
 const MAX_RETRY_DELAY_MS = 1_000;
 
 /**
- * The Redis connection of a distributed sweep, and a factory for BullMQ queues and workers. Once connected,
- * commands wait and retry indefinitely, so a sweep survives a Redis restart.
+ * The Redis connection of a search or a worker, and a factory for BullMQ's objects. Once connected,
+ * commands wait and retry indefinitely, so a search survives a Redis restart.
  */
 export class Broker {
   /** The Redis address without credentials, for messages. */
   readonly address: string;
   readonly redis: IoRedis.Redis;
   readonly #bullmq: typeof BullMq;
+  readonly #options: { readonly connection: IoRedis.Redis; readonly prefix: string };
 
   private constructor(address: string, redis: IoRedis.Redis, bullmq: typeof BullMq) {
     this.address = address;
     this.redis = redis;
     this.#bullmq = bullmq;
+    this.#options = { connection: redis, prefix: KEY_PREFIX };
   }
 
   /**
@@ -79,30 +81,27 @@ export class Broker {
   }
 
   openQueue<Data, Result>(name: string): BullMq.Queue<Data, Result> {
-    const queue = new this.#bullmq.Queue<Data, Result>(name, {
-      connection: this.redis,
-      prefix: KEY_PREFIX,
-      // Otherwise merely reading a queue would create a key for it.
-      skipMetasUpdate: true,
-    });
-    // Connection errors are already reported through `onConnectionChange`.
-    queue.on('error', () => {});
-    return queue;
+    // Without `skipMetasUpdate`, merely reading a queue would create a key for it.
+    return mute(new this.#bullmq.Queue<Data, Result>(name, { ...this.#options, skipMetasUpdate: true }));
   }
 
   openWorker<Data, Result>(
     name: string,
-    processJob: (data: Data) => Promise<Result>,
+    processJob: BullMq.Processor<Data, Result> | null,
     options: Omit<BullMq.WorkerOptions, 'connection' | 'prefix'>,
   ): BullMq.Worker<Data, Result> {
-    const worker = new this.#bullmq.Worker<Data, Result>(name, ({ data }) => processJob(data), {
-      ...options,
-      connection: this.redis,
-      prefix: KEY_PREFIX,
-    });
-    // Connection errors are already reported through `onConnectionChange`.
-    worker.on('error', () => {});
-    return worker;
+    return mute(new this.#bullmq.Worker<Data, Result>(name, processJob, { ...options, ...this.#options }));
+  }
+
+  /** Reads the events of a queue from the first one on. */
+  openEvents(name: string): BullMq.QueueEvents {
+    return mute(new this.#bullmq.QueueEvents(name, { ...this.#options, lastEventId: '0' }));
+  }
+
+  async publishEvent(name: string, event: { readonly eventName: string }): Promise<void> {
+    const producer = mute(new this.#bullmq.QueueEventsProducer(name, this.#options));
+    await producer.publishEvent(event);
+    await producer.close();
   }
 
   /** Returns the prefixed name of a Redis key that is not part of a queue. */
@@ -115,4 +114,9 @@ export class Broker {
     this.redis.removeAllListeners('close');
     this.redis.disconnect();
   }
+}
+
+/** Ignores `error` events, since `onConnectionChange` already reports those of the connection. */
+function mute<Emitter extends BullMq.QueueBase>(emitter: Emitter): Emitter {
+  return emitter.on('error', () => {});
 }

@@ -3,17 +3,17 @@ import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
-import { attempt } from '../../../base/lib/attempt.ts';
-import { readScenarioFile } from '../../../runner/open/parse/scenario-file.ts';
-import { readTestcase } from '../../../runner/open/parse/testcase.ts';
-import type { Testcase } from '../../../runner/open/testcase.ts';
-import type { FileHash } from '../../../runner/search/sweep/queue/sweep-registry.ts';
-import { listCommands } from '../../../sim/scenario/actions.ts';
-import type { ProcessPlan } from '../../../sim/scenario/services.ts';
-import { tryFindProgram } from '../../../systems/process/find-program.ts';
-import { listProtocolSources } from '../../../systems/protocol/load/bundle.ts';
-import { listServiceSources } from '../../services/load/load.ts';
-import { isWithin } from '../../services/native/project.ts';
+import { attempt } from '../../base/lib/attempt.ts';
+import { readScenarioFile } from '../../runner/open/parse/scenario-file.ts';
+import { readTestcase } from '../../runner/open/parse/testcase.ts';
+import type { Testcase } from '../../runner/open/testcase.ts';
+import type { FileHash } from '../../runner/search/queue/registry.ts';
+import { listCommands } from '../../sim/scenario/actions.ts';
+import type { ProcessPlan } from '../../sim/scenario/services.ts';
+import { tryFindProgram } from '../../systems/process/find-program.ts';
+import { listProtocolSources } from '../../systems/protocol/load/bundle.ts';
+import { listServiceSources } from '../services/load/load.ts';
+import { isWithin } from '../services/native/project.ts';
 
 const GIT = 'Git commit, or a change to a tracked file,';
 /** These run the store's code, and their versions may differ. */

@@ -1,15 +1,12 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { ExecutionContext } from 'ava';
 import type { TestcaseText } from '../../../../src/runner/open/testcase.ts';
+import { Broker } from '../../../../src/runner/search/queue/broker.ts';
+import { QueueDispatcher } from '../../../../src/runner/search/queue/dispatcher.ts';
+import { QueueWorker, type QueueWorkerOptions } from '../../../../src/runner/search/queue/queue-worker.ts';
 import type { Executor } from '../../../../src/runner/search/sweep/backlog.ts';
-import { Broker } from '../../../../src/runner/search/sweep/queue/broker.ts';
-import { QueueDispatcher } from '../../../../src/runner/search/sweep/queue/dispatcher.ts';
-import {
-  type QueueWorkerOptions,
-  runQueueWorker,
-} from '../../../../src/runner/search/sweep/queue/queue-worker.ts';
-import type { Build } from '../../../../src/runner/search/sweep/queue/sweep-registry.ts';
-import { scriptedTestcase, spawnScriptedWorker, type WorkerScript } from './scripted-worker.ts';
+import type { Build } from '../../../../src/runner/search/sweep/build.ts';
+import { scriptedTestcase, spawnScriptedWorker, type WorkerScript } from '../sweep/scripted-worker.ts';
 
 export const BUILD: Build = { version: '1', program: 'p', digest: 'd', node: 'n' };
 
@@ -31,8 +28,17 @@ export function queueExecutor(
   since = 0,
 ): Executor {
   const testcases = scripts.map((script) => scriptedTestcase(script));
-  const sweep = { id, name: id, build: BUILD, testcases, runTimeoutMs: 60_000, since };
-  return (backlog, onResult) => new QueueDispatcher(broker, sweep, backlog, onResult, () => {});
+  const sweep = {
+    kind: 'sweep',
+    id,
+    name: id,
+    build: BUILD,
+    testcases,
+    runTimeoutMs: 60_000,
+    since,
+  } as const;
+  return (backlog, onResult) =>
+    new QueueDispatcher(broker, sweep, backlog, onResult, { onNote: () => {}, onProcessCount: () => {} });
 }
 
 /** Starts a queue worker with scripted processes, which runs until `stop` or the end of the test. */
@@ -42,15 +48,16 @@ export function startQueueWorker(
   options: Partial<QueueWorkerOptions> = {},
 ) {
   const stopper = new AbortController();
-  const ended = runQueueWorker(broker, {
+  const ended = new QueueWorker(broker, {
     build: BUILD,
     processes: 1,
     leaseMs: 1_000,
     spawn: spawnScriptedWorker,
     stop: stopper.signal,
-    openSweep: ({ testcases }) => testcases as readonly TestcaseText[],
+    openTestcase: (testcase) => testcase as TestcaseText,
+    log: () => {},
     ...options,
-  });
+  }).run();
   const stop = async (): Promise<void> => {
     stopper.abort();
     await ended.catch(() => {});

@@ -1,25 +1,16 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import test from 'ava';
 import { must } from '../../../../src/base/lib/assert.ts';
-import { Broker } from '../../../../src/runner/search/sweep/queue/broker.ts';
-import { deleteSweep, fetchStoredResults } from '../../../../src/runner/search/sweep/queue/leftovers.ts';
+import { Broker } from '../../../../src/runner/search/queue/broker.ts';
+import { SearchRegistry } from '../../../../src/runner/search/queue/registry.ts';
+import { fetchStoredResults } from '../../../../src/runner/search/queue/sweep-executor.ts';
 import { needs } from '../../../needs.ts';
-import { redisFor } from './redis-server.ts';
+import { redisFor } from '../sweep/redis-server.ts';
+import { seedsOf, sweepScripted, upTo } from '../sweep/scripted-sweep.ts';
 import { BUILD, connect, queueExecutor, startQueueWorker } from './scripted-queue.ts';
-import { seedsOf, sweepScripted, upTo } from './scripted-sweep.ts';
+import { listKeysLeft } from './watch-redis.ts';
 
 const withRedis = needs('redis-server').serial;
-
-/** The keys in Redis after workers had time to notice the end of a sweep. */
-async function keysLeft({ redis }: Broker): Promise<readonly string[]> {
-  let keys: readonly string[] = [];
-  for (let look = 0; look < 10; look += 1) {
-    await pause(1_000);
-    keys = await redis.keys('*');
-    if (keys.length === 0) break;
-  }
-  return keys;
-}
 
 const SCRIPT = { failAt: [3, 8, 21, 22], runMs: 4 };
 
@@ -34,16 +25,16 @@ withRedis('a sweep through a queue has the same summary as one with local worker
   ]);
   t.deepEqual(there.summary, here.summary);
   t.like(there.summary.testcases[0], { runs: 80, held: 75, broken: 4, crashed: 1 });
-  t.deepEqual(await keysLeft(broker), [], 'nothing is left behind');
+  t.deepEqual(await listKeysLeft(broker), [], 'nothing is left behind');
 });
 
-withRedis('a worker deletes the keys that it wrote after its queue was deleted', async (t) => {
+withRedis('a worker leaves no keys in a queue that was deleted', async (t) => {
   const redis = await redisFor(t);
   const broker = await connect(t, redis.url);
-  // With so short a lease it looks for lost batches between the end of the sweep and noticing it.
+  // With so short a lease it renews its locks between the end of the sweep and noticing it.
   startQueueWorker(t, await connect(t, redis.url), { leaseMs: 50 });
   await sweepScripted([{}], { to: 9, executor: queueExecutor(broker, [{}]) });
-  t.deepEqual(await keysLeft(broker), []);
+  t.deepEqual(await listKeysLeft(broker), []);
 });
 
 withRedis(
@@ -100,7 +91,7 @@ withRedis('the results of an interrupted sweep can be fetched from its queue, ea
   const broker = await connect(t, redis.url);
   const fetched = await fetchStoredResults(broker, 'sweep-a');
   t.true(fetched.length > 0, 'workers finished their current batches');
-  await deleteSweep(broker, 'sweep-a');
+  await new SearchRegistry(broker).delete('sweep-a');
   t.deepEqual(await broker.redis.keys('*'), []);
   const past = [...first.results, ...fetched];
   startQueueWorker(t, await connect(t, redis.url));
@@ -150,23 +141,28 @@ withRedis('workers serve the oldest sweep first, and skip one without batches', 
   await broker.redis.hset(
     broker.formatKey('sweeps'),
     'sweep-0',
-    JSON.stringify({ id: 'sweep-0', name: '', build: BUILD, testcases: [], runTimeoutMs: 1, since: 0 }),
+    JSON.stringify({
+      kind: 'sweep',
+      id: 'sweep-0',
+      name: '',
+      build: BUILD,
+      testcases: [],
+      runTimeoutMs: 1,
+      since: 0,
+    }),
   );
   const both = Promise.all([fed('sweep-b', 2), fed('sweep-a', 1)]);
   const queues = [broker.openQueue('sweep-a'), broker.openQueue('sweep-b')];
   for (const queue of queues) while ((await queue.getWaitingCount()) === 0) await pause(20);
   startQueueWorker(t, await connect(t, redis.url), {
-    openSweep: ({ id, testcases }) => {
-      served.push(id);
-      return testcases;
-    },
+    log: (line) => served.push(line),
   });
   t.deepEqual(
     (await both).map(({ results }) => seedsOf(results)),
     [upTo(20), upTo(20)],
   );
   // A worker whose sweep is slow to queue batches looks for another, and may return to the same one.
-  t.deepEqual([...new Set(served)], ['sweep-a', 'sweep-b']);
+  t.deepEqual([...new Set(served)], ['sweep sweep-a (sweep-a)', 'sweep sweep-b (sweep-b)']);
 });
 
 withRedis('a new worker takes over the batches of a lost one', async (t) => {
@@ -205,7 +201,7 @@ withRedis('a seed with which every worker is lost counts as crashed', async (t) 
   const redis = await redisFor(t);
   const broker = await connect(t, redis.url);
   const silent = broker.openWorker('sweep-a', () => new Promise(() => {}), {
-    concurrency: 10,
+    concurrency: 100,
     lockDuration: 50,
     skipLockRenewal: true,
     stalledInterval: 50,

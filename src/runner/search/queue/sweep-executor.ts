@@ -1,18 +1,14 @@
 /** The coordinating side of `sweep --queue`: submits batches of seeds to Redis, and collects results. */
-import { randomBytes } from 'node:crypto';
-import { must } from '../../../../base/lib/assert.ts';
-import type { Executor } from '../backlog.ts';
-import type { Journal, JournalHeader, StoredJournal } from '../journal.ts';
-import { readJournalIfValid } from '../resume.ts';
+import { must } from '../../../base/lib/assert.ts';
+import type { Executor } from '../sweep/backlog.ts';
+import type { Batch, BatchResult } from '../sweep/batch.ts';
+import type { Journal, JournalHeader, StoredJournal } from '../sweep/journal.ts';
+import { readJournalIfValid } from '../sweep/resume.ts';
+import { isWholeBatch, type PartialResult } from './batch-job.ts';
 import type { Broker } from './broker.ts';
 import { QueueDispatcher } from './dispatcher.ts';
-import { deleteSweep, fetchStoredResults } from './leftovers.ts';
-import type { QueuedSweep } from './sweep-registry.ts';
-
-/** Creates a unique queue name. A resumed sweep gets a new queue too. */
-export function createQueueName(): string {
-  return `sweep-${randomBytes(6).toString('hex')}`;
-}
+import type { QueueListener } from './job-queue.ts';
+import { type QueuedSweep, SearchRegistry } from './registry.ts';
 
 /** Returns the queue name recorded in the folder's journal by a previous sweep, if any. */
 export function readQueueName(folder: string): string | undefined {
@@ -33,19 +29,28 @@ export async function drainAndDeleteQueue(
 ): Promise<StoredJournal | undefined> {
   const recovered = resumedJournal === undefined ? [] : await fetchStoredResults(broker, queueName);
   for (const result of recovered) journal.add(result);
-  await deleteSweep(broker, queueName);
+  await new SearchRegistry(broker).delete(queueName);
   return resumedJournal && { ...resumedJournal, results: [...resumedJournal.results, ...recovered] };
+}
+
+/** Fetches the complete results that workers left in the queue of an interrupted sweep. */
+export async function fetchStoredResults(broker: Broker, queueName: string): Promise<readonly BatchResult[]> {
+  const queue = broker.openQueue<Batch, readonly PartialResult[]>(queueName);
+  const completedJobs = await queue.getCompleted();
+  await queue.close();
+  return completedJobs
+    .filter(({ returnvalue, data }) => isWholeBatch(returnvalue, data))
+    .flatMap(({ returnvalue }) => returnvalue.map(([result, _durationMs]) => result));
 }
 
 /** Creates an executor, which hands out a sweep's backlog (its pending batches) through the Redis queue. */
 export function createQueueExecutor(
   broker: Broker,
   { queue }: JournalHeader,
-  { name, runTimeoutMs, build, testcases }: Omit<QueuedSweep, 'id' | 'since'>,
-  onWorkerCount: (count: number) => void,
+  work: Omit<QueuedSweep, 'kind' | 'id' | 'since'>,
+  listener: QueueListener,
 ): Executor {
-  // Workers identify a sweep by the name of its queue. `name` is only for display.
   const id = must(queue, 'the name of the queue');
-  const sweep = { id, name, build, testcases, runTimeoutMs, since: Date.now() };
-  return (backlog, onResult) => new QueueDispatcher(broker, sweep, backlog, onResult, onWorkerCount);
+  const sweep: QueuedSweep = { ...work, kind: 'sweep', id, since: Date.now() };
+  return (backlog, onResult) => new QueueDispatcher(broker, sweep, backlog, onResult, listener);
 }

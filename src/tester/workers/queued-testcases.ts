@@ -1,13 +1,13 @@
 /** What a sweep tells its workers of its testcases, and how a worker loads those from its own copy of the project. */
 import { relative, resolve } from 'node:path';
-import { readTestcaseText } from '../../../base/os/read-text.ts';
-import { badInput, badUsage } from '../../../base/os/user-error.ts';
-import { isUserError } from '../../../runner/open/internal-error.ts';
-import type { Testcase, TestcaseText } from '../../../runner/open/testcase.ts';
-import { runsServices } from '../../../runner/run/scenario-kind.ts';
-import type { QueuedTestcase } from '../../../runner/search/sweep/queue/sweep-registry.ts';
-import { prepareTestcase } from '../../load.ts';
-import { isWithin } from '../../services/native/project.ts';
+import { readTestcaseText } from '../../base/os/read-text.ts';
+import { badInput, badUsage } from '../../base/os/user-error.ts';
+import { isUserError } from '../../runner/open/internal-error.ts';
+import type { Testcase, TestcaseText } from '../../runner/open/testcase.ts';
+import { runsServices } from '../../runner/run/scenario-kind.ts';
+import type { QueuedTestcase } from '../../runner/search/queue/registry.ts';
+import { prepareTestcase } from '../load.ts';
+import { isWithin } from '../services/native/project.ts';
 import { describeDifference, hashProject } from './project-files.ts';
 
 /** Leaves out all code, and the text of a scenario of services, which has their variables. */
