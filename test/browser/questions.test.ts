@@ -88,8 +88,12 @@ inBrowser('the charts follow the stretch of time', async (t) => {
   await page.locator('[data-tab="charts"]').click();
   const chart = page.locator('.u-over').first();
   await chart.waitFor();
-  for (let nth = 0; nth < 5; nth += 1) await page.keyboard.press('+');
-  await page.waitForURL(/&from=/);
+  const readStretch = (url) => /&from=.*/.exec(url)?.[0];
+  for (let nth = 0; nth < 5; nth += 1) {
+    const before = readStretch(page.url());
+    await page.keyboard.press('+');
+    await page.waitForURL(({ href }) => readStretch(href) !== before);
+  }
   const from = Number(/&from=([\d.]+)/.exec(page.url())?.[1]);
   await chart.click({ position: { x: 2, y: 20 } });
   const picked = Number(await page.locator('[data-time]').inputValue());

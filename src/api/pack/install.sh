@@ -5,6 +5,7 @@ set -e
 folder=dist/install
 trap 'rm -rf "$folder"' EXIT
 rm -rf "$folder"
+mkdir -p "$folder"
 flags=
 for workspace; do flags="$flags --workspaces --workspace=orrery-$workspace"; done
 install_packages() { (cd "$folder" && npm ci $flags --ignore-scripts --no-audit --no-fund); }
