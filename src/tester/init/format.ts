@@ -8,6 +8,9 @@ import { type Application, chooseFreeName, type Draft, type Server } from './dra
 
 type Fields = Readonly<Record<string, unknown>>;
 
+/** A project's Redis saves by default, and so keeps its keys over a graceful restart. Plain `use: redis` does not. */
+const SAVE_AT_STOP = ['--save', '3600', '1'];
+
 /** The client of a new scenario. */
 export interface FirstClient {
   readonly name: string;
@@ -185,10 +188,16 @@ function toServerFields({
   args,
   aliases,
 }: Server): Fields {
+  const common = { use: kind, port: port === SERVER_PORTS[kind] ? undefined : port };
+  if (kind === 'redis')
+    return {
+      ...common,
+      password,
+      args: args.includes('--save') ? args : [...SAVE_AT_STOP, ...args],
+      aliases,
+    };
   const isUsual = kind === 'postgres' && (user ?? kind) === kind && database === kind;
-  const account =
-    kind === 'redis' ? { password } : { ...(isUsual ? {} : { database, user }), password, replicaSet, init };
-  return { use: kind, port: port === SERVER_PORTS[kind] ? undefined : port, ...account, args, aliases };
+  return { ...common, ...(isUsual ? {} : { database, user }), password, replicaSet, init, args, aliases };
 }
 
 function toApplicationFields(application: Application, shareEnv: (env: Fields) => Fields): Fields {

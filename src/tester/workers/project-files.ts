@@ -14,6 +14,7 @@ import { tryFindProgram } from '../../systems/process/find-program.ts';
 import { listProtocolSources } from '../../systems/protocol/load/bundle.ts';
 import { listServiceSources } from '../services/load/load.ts';
 import { isWithin } from '../services/native/project.ts';
+import { findRedis } from '../services/servers/redis.ts';
 
 const GIT = 'Git commit, or a change to a tracked file,';
 /** These run the store's code, and their versions may differ. */
@@ -60,6 +61,7 @@ export function describeDifference(
 function listFilesOfPlan(plan: ProcessPlan, folder: string): readonly string[] {
   if (plan.use === 'workload')
     return plan.cli ? listNamedFiles(JSON.stringify(plan.cli), resolve(folder, plan.cli.cwd ?? '.')) : [];
+  if (plan.use === 'redis') return [findRedis() ?? []].flat();
   if (plan.command === undefined) return [];
   const { command, prepare, ready, state, actions = {}, mounts = {}, cwd = '.' } = plan;
   const lines = [

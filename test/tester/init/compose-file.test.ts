@@ -175,6 +175,6 @@ test('Redis gets use, with the port, the password and the arguments of its comma
     use: 'redis',
     port: 7000,
     password: 'open',
-    args: ['--appendonly', 'yes'],
+    args: ['--save', '3600', '1', '--appendonly', 'yes'],
   });
 });

@@ -43,7 +43,7 @@ needs(TRACER, 'redis-server').serial(
 );
 
 for (const words of [['race'], ['explore', 'orrery.yaml', '--runs', '12']])
-  needs('redis-server').serial(
+  needs(TRACER, 'redis-server').serial(
     `${words[0]} gives the local result although its worker is stopped amid a task, continued too late, and killed`,
     async (t) => {
       t.timeout(180_000);

@@ -171,7 +171,7 @@ function findHostWithoutDisk(
   );
   return needsOwnFiles && plans.some(isTraced)
     ? {
-        problem: 'this fault is not simulated for a service with a command',
+        problem: 'this fault is not simulated for a real program',
         allowed: 'a disk that is slow, stalled, full, torn, rotting, failing (eio) or lost',
       }
     : undefined;

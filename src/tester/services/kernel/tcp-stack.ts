@@ -71,6 +71,8 @@ export class TcpStack {
   /** What may have something to send at the end of the step. */
   readonly #activeSockets = new Set<TcpSocket>();
   readonly #activeConnections = new Queue<Connection>();
+  /** See `holdConnections`. */
+  #heldOpens: (readonly [from: number, open: Segment])[] | undefined;
   #purgeSize = MIN_CONNECTIONS_TO_PURGE;
 
   constructor(machine: Machine, ports: EphemeralPorts) {
@@ -116,6 +118,19 @@ export class TcpStack {
     return { port, setAccepting, close };
   }
 
+  /** Keeps requests for connections until the process first listens or ends, as socket activation would. */
+  holdConnections(process: KernelProcess): void {
+    const release = (): void => {
+      const held = this.#heldOpens ?? [];
+      this.#heldOpens = undefined;
+      this.onListen.delete(release);
+      for (const [from, open] of held) this.receive(from, open);
+    };
+    this.#heldOpens = [];
+    this.onListen.add(release);
+    process.hold(release);
+  }
+
   /** Starts a connection. Set the socket's handler before the task ends. */
   connect(process: KernelProcess, { host, loopback }: Route, port: number): TcpSocket {
     if (process.isHalted) throw new Error('the process has halted');
@@ -136,6 +151,7 @@ export class TcpStack {
     const identity = { id, isClient: !segment.fromClient, port, remoteHost: from, loopback };
     const listener = kind === 'open' && !identity.isClient ? this.#findListener(identity) : undefined;
     if (listener !== undefined) this.#answer(listener, identity, segment);
+    else if (kind === 'open' && this.#heldOpens) this.#heldOpens.push([from, segment]);
     else if (kind !== 'reset')
       this.#machine.send(from, { id, fromClient: identity.isClient, port, kind: 'reset', ack: 0 });
   }

@@ -14,11 +14,17 @@ const PACKAGE = { apt: 'redis-server', dnf: 'valkey', conda: 'redis-server' };
 /** Nothing is saved. Protected mode would refuse other hosts under `addresses: real`. */
 const SETTINGS = ['--save', '', '--bind', '0.0.0.0', '--protected-mode', 'no', '--loglevel', 'warning'];
 
-/** @throws UserError if no server is installed */
+/** Links are not resolved: Debian's lead to `redis-check-rdb`, which acts by the name that it is started with. */
+export function findRedis(): string | undefined {
+  return tryFindProgram('redis-server') ?? tryFindProgram('valkey-server');
+}
+
+/** @throws UserError if no server is installed, or the plan refers to a file of variables */
 export function planRedis(plan: RedisPlan): CommandPlan {
   const { use, port = SERVER_PORTS[use], password, args = [], ...fields } = plan;
-  // Links are not resolved: Debian's lead to `redis-check-rdb`, which acts by the name that it is started with.
-  const server = tryFindProgram('redis-server') ?? tryFindProgram('valkey-server');
+  if ([password, ...args].some((text) => text?.includes('${envFile.')))
+    throw badInput('use: redis reads no envFile; write the value itself, or use command: redis-server');
+  const server = findRedis();
   if (server === undefined)
     throw badInput(
       `neither redis-server nor valkey-server is installed and in PATH; install one with: ${formatInstall(PACKAGE)}`,

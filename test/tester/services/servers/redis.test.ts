@@ -1,9 +1,14 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import test, { type ExecutionContext } from 'ava';
 import { simulate } from '../../../../src/api/index.ts';
 import { APPLICATION_FILE } from '../../../../src/base/os/home.ts';
+import { loadTestcase } from '../../../../src/tester/load.ts';
+import { findRedis } from '../../../../src/tester/services/servers/redis.ts';
+import { hashProject } from '../../../../src/tester/workers/project-files.ts';
+import { filesIn, runApplication } from '../../../cli/application.ts';
 import { needs, REDIS, TRACER } from '../../../needs.ts';
 import { load } from '../explain/traffic/tell.ts';
 import { runProject, writeProject } from '../hosting/run-project.ts';
@@ -47,7 +52,7 @@ async function runClient(
 serial('services share a Redis, which is empty after a crash', async (t) => {
   const folder = dirname(writeProject(t, '', { 'counter.mjs': COUNTER }));
   const services = {
-    counter: { file: 'counter.mjs', port: 80, hosts: 2, after: 'redis' },
+    counter: { file: 'counter.mjs', port: 80, hosts: 2 },
     redis: { use: 'redis' },
   } as const;
   const { runs } = await simulate({ services, folder, seeds: 3 }, async (world) => {
@@ -57,8 +62,6 @@ serial('services share a Redis, which is empty after a crash', async (t) => {
     assert.equal(await count('counter2'), ':2');
     world.crash('redis1');
     world.restart('redis1');
-    // Valkey 9 first calibrates its clock, for 30 ms.
-    await world.sleep(50);
     assert.equal(await count('counter1'), ':1');
   });
   t.is(runs, 3);
@@ -81,6 +84,40 @@ for (const fault of FAULTS) {
     t.deepEqual(replies, [1, 2]);
   });
 }
+
+serial('with the args that init writes, Redis keeps its keys over a graceful restart', async (t) => {
+  const fields = `services: { redis: { use: redis, args: [--save, "3600", "1"] } }
+faults: [{ at: 500, signal: redis1 }, { at: 600, restart: redis1 }]`;
+  t.deepEqual((await runClient(t, fields, COUNT_TWICE)).replies, [1, 2]);
+});
+
+serial('a reference to a file of variables is refused, and not taken for the password', async (t) => {
+  const fields = `services: { redis: { use: redis, password: "\${envFile.PW}" } }`;
+  await t.throwsAsync(runClient(t, fields, ''), { message: /redis: use: redis reads no envFile/ });
+});
+
+/** Runs a client that connects at once, where `redis-server` is a script. Returns the client's log. */
+function connectAtOnce(t: ExecutionContext, script: string): string {
+  const client = `require('node:net').connect(6379, 'redis').on('error', ({ code }) => console.log(code))
+    .on('data', (reply) => console.log(String(reply).trim())).write('PING\\r\\n');`;
+  const file = writeProject(t, 'services: { redis: { use: redis } }\nclients: client.cjs\nend: 200', {
+    'client.cjs': client,
+  });
+  const cwd = dirname(file);
+  writeFileSync(`${cwd}/redis-server`, `#!/bin/sh\n${script}\n`, { mode: 0o755 });
+  runApplication([file], cwd, { PATH: `${cwd}:${process.env['PATH']}` });
+  return Object.entries(filesIn(`${cwd}/out`)).find(([path]) => path.endsWith('client1.log'))?.[1] ?? '';
+}
+
+serial('a connection waits for a server that listens late, as Valkey does, unless the server ends', (t) => {
+  t.regex(connectAtOnce(t, `/bin/sleep 0.03; exec ${findRedis()} "$@"`), /\+PONG/);
+  t.regex(connectAtOnce(t, '/bin/sleep 0.03'), /ECONNREFUSED/);
+});
+
+serial("a queue's workers must have the same server", (t) => {
+  const testcase = loadTestcase(writeProject(t, 'services: { redis: { use: redis } }\nend: 10'));
+  t.true(hashProject(testcase).some(([path]) => path === findRedis()));
+});
 
 serial("Redis does not read a dump in the user's project", async (t) => {
   const files = { 'dump.rdb': 'no dump' };
