@@ -76,7 +76,7 @@ withRedis('a worker of another build exits with the reason', async (t) => {
   t.is(status, 3);
   t.regex(
     stderr,
-    /cannot work for sweep old of another build: the sweep uses version 0\.0\.1, but this machine has .*; install the same build here\n$/,
+    /cannot work for sweep old of another build: the search uses version 0\.0\.1, but this machine has .*; install the same build here\n$/,
   );
 });
 

@@ -62,7 +62,10 @@ export class JobQueue<Data, Result> {
       .openEvents(search.id)
       .on('active', () => listener.onActivity?.())
       .on('completed', ({ jobId, returnvalue }) => this.#settle(jobId, returnvalue as Result))
-      .on('failed', ({ jobId }) => this.#settle(jobId, undefined))
+      .on('failed', ({ jobId, failedReason }) => {
+        listener.onNote(`a job has failed: ${failedReason}`);
+        this.#settle(jobId, undefined);
+      })
       .on('stalled', ({ jobId }) =>
         listener.onNote(
           `${this.#pending.get(jobId)?.worker ?? 'a worker'} is silent, so its work goes to others`,

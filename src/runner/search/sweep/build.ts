@@ -63,19 +63,19 @@ export function needsOtherProcessor({ processor }: Build, localBuild: Build): bo
 }
 
 /** Returns why two builds are incompatible, or `undefined` if their results can be combined. */
-export function describeMismatch(sweepBuild: Build, localBuild: Build): string | undefined {
-  if (sweepBuild.version !== localBuild.version)
-    return `the sweep uses version ${sweepBuild.version}, but this machine has ${localBuild.version}`;
-  if (sweepBuild.program !== localBuild.program)
-    return `the sweep uses build ${sweepBuild.program}, but this machine has ${localBuild.program}`;
-  if (needsOtherProcessor(sweepBuild, localBuild))
+export function describeMismatch(searchBuild: Build, localBuild: Build): string | undefined {
+  if (searchBuild.version !== localBuild.version)
+    return `the search uses version ${searchBuild.version}, but this machine has ${localBuild.version}`;
+  if (searchBuild.program !== localBuild.program)
+    return `the search uses build ${searchBuild.program}, but this machine has ${localBuild.program}`;
+  if (needsOtherProcessor(searchBuild, localBuild))
     return (
-      `its real programs repeat a seed only on one kind of processor, which is ${sweepBuild.processor}, ` +
+      `its real programs repeat a seed only on one kind of processor, which is ${searchBuild.processor}, ` +
       `but this machine has ${localBuild.processor}`
     );
-  if (sweepBuild.digest === localBuild.digest) return undefined;
+  if (searchBuild.digest === localBuild.digest) return undefined;
   return (
-    `a probe run has digest ${sweepBuild.digest} under the sweep's Node.js ${sweepBuild.node}, ` +
+    `a probe run has digest ${searchBuild.digest} under the search's Node.js ${searchBuild.node}, ` +
     `but ${localBuild.digest} under Node.js ${localBuild.node} here`
   );
 }

@@ -113,11 +113,11 @@ withRedis(
     const executor = queueExecutor(broker, [SCRIPT]);
     const swept = sweepScripted([SCRIPT], { to: 9, executor, stop: stopper.signal });
     const wrong = [
-      [{ version: '2' }, /sweep-a of another build: the sweep uses version 1, but this machine has 2$/],
-      [{ program: 'q' }, /the sweep uses build p, but this machine has q$/],
+      [{ version: '2' }, /sweep-a of another build: the search uses version 1, but this machine has 2$/],
+      [{ program: 'q' }, /the search uses build p, but this machine has q$/],
       [
         { digest: 'e', node: 'm' },
-        /a probe run has digest d under the sweep's Node\.js n, but e under Node\.js m here$/,
+        /a probe run has digest d under the search's Node\.js n, but e under Node\.js m here$/,
       ],
     ] as const;
     for (const [difference, message] of wrong) {

@@ -97,7 +97,7 @@ withRedis('a search whose only worker is of another build says so, and is undeci
   const { notes, workers, startWorker } = await openSearch(t, new Budget(3_000));
   await startWorker({ build: { ...BUILD, program: 'q' } });
   t.like(await t.throwsAsync(workers.gather(), NO_WORKER), { status: EXIT.undecided });
-  t.regex(notes.join('\n'), /^\S+ takes no part: the sweep uses build p, but this machine has q$/);
+  t.regex(notes.join('\n'), /^\S+ takes no part: the search uses build p, but this machine has q$/);
 });
 
 withRedis('a search whose time is up is undecided if its only worker is connected but silent', async (t) => {
