@@ -1,4 +1,4 @@
-/** Usage: write-times.js RECORD…, for `make times`. */
+/** Usage: write-times.ts RECORD…, for `make times`. */
 import { assert } from '../src/base/lib/assert.ts';
 import { readTimes, TIMES_FILE, updateTimes } from './times.ts';
 

@@ -1,5 +1,5 @@
 /**
- * One large run in a process of its own: `large-run.js swim 1000 700`; prints what it took as JSON. With SWIM a group of any
+ * One large run in a process of its own: `large-run.ts swim 1000 700`; prints what it took as JSON. With SWIM a group of any
  * size has the settings of thousands.
  */
 

@@ -1,4 +1,4 @@
-/** `main.js [name …]`: the benchmarks of these names, or all; a table with what earlier runs measured, and JSON. */
+/** `main.ts [name …]`: the benchmarks of these names, or all; a table with what earlier runs measured, and JSON. */
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

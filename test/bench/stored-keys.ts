@@ -1,5 +1,5 @@
 /**
- * `node --expose-gc stored-keys.js 10000 100000`: stores so many keys in one node, by requests as a client sends them, and tells after
+ * `node --expose-gc stored-keys.ts 10000 100000`: stores so many keys in one node, by requests as a client sends them, and tells after
  * each number how much memory a key has taken.
  */
 import { once } from 'node:events';

@@ -1,4 +1,4 @@
-/** One contender in a process of its own: `run.js flat 1000 3 2000000 3`; prints its rates and memory as JSON. */
+/** One contender in a process of its own: `run.ts flat 1000 3 2000000 3`; prints its rates and memory as JSON. */
 import { flatLoop } from './flat-loop.ts';
 import { type Contender, loadOf } from './load.ts';
 import { objectHeap } from './object-heap.ts';

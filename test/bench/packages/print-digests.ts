@@ -1,4 +1,4 @@
-/** `print-digests.js FILE SEEDS`: a line for each run of a testcase, with its seed and digest. */
+/** `print-digests.ts FILE SEEDS`: a line for each run of a testcase, with its seed and digest. */
 
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
 import { playSimulation } from '../../../src/runner/run/simulation.ts';

@@ -1,4 +1,4 @@
-/** `node --expose-gc heap.js FILE RUNS`: prints used heap and resident memory after a tenth of the runs, and after all. */
+/** `node --expose-gc heap.ts FILE RUNS`: prints used heap and resident memory after a tenth of the runs, and after all. */
 
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
 import { simulate } from '../../../src/runner/run/simulate.ts';

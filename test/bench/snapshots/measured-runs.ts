@@ -1,5 +1,5 @@
 /**
- * `measured-runs.js FILE WARM_UP RUNS CONTROL [IDLE_MS]`: runs a testcase under `perf stat`, which counts only once this
+ * `measured-runs.ts FILE WARM_UP RUNS CONTROL [IDLE_MS]`: runs a testcase under `perf stat`, which counts only once this
  * has written to its control pipe. Prints the digest of each measured run.
  */
 import { writeFileSync } from 'node:fs';

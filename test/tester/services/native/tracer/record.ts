@@ -1,4 +1,4 @@
-/** `record.js SEED[,SEED…] COMMAND…`: prints what a program wrote for each seed, and when, as JSON. */
+/** `record.ts SEED[,SEED…] COMMAND…`: prints what a program wrote for each seed, and when, as JSON. */
 import { recordProgram } from './record-program.ts';
 
 const [seeds = '', ...command] = process.argv.slice(2);

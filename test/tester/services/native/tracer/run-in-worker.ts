@@ -1,5 +1,5 @@
 /**
- * `run-in-worker.js TRACER MAIN_CPU WORKER_CPU`: starts a server from a worker thread, with each thread on its own CPU,
+ * `run-in-worker.ts TRACER MAIN_CPU WORKER_CPU`: starts a server from a worker thread, with each thread on its own CPU,
  * and prints the CPUs that the server may use.
  */
 import { execFileSync } from 'node:child_process';

@@ -1,4 +1,4 @@
-/** `run-server.js TRACER INPUT_BYTES`: prints how a sleeping server ends in its first step. */
+/** `run-server.ts TRACER INPUT_BYTES`: prints how a sleeping server ends in its first step. */
 import { TracedProgram } from '../../../../../src/tester/services/native/traced-program.ts';
 import { planServer } from './record-program.ts';
 

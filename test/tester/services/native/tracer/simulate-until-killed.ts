@@ -1,4 +1,4 @@
-/** `simulate-until-killed.js MARK`: runs programs with threads and children, whose environment says MARK, for ever. */
+/** `simulate-until-killed.ts MARK`: runs programs with threads and children, whose environment says MARK, for ever. */
 import { writeSync } from 'node:fs';
 import { startTraced } from './record-program.ts';
 
