@@ -289,8 +289,7 @@ export class ManagedService {
       this.kernel.observer?.record({ kind: 'exit', tick: this.kernel.now, host: host.number }),
     );
     spawned.hold(this.#options.onProcessEnd);
-    // Redis listens at once, but Valkey first calibrates its clock. A scenario must work with both.
-    if (this.kernel.plan.use === 'redis') this.kernel.tcp.holdConnections(spawned);
+    if ('holdsConnections' in this.kernel.plan) this.kernel.tcp.holdConnections(spawned);
     if (this.#options.isAwaited())
       this.#readiness = new Readiness(
         this.kernel,

@@ -31,7 +31,9 @@ export function planRedis(plan: RedisPlan): CommandPlan {
     );
   const login = password === undefined ? [] : ['--requirepass', password];
   const words = [resolve(server), '--port', `${port}`, ...SETTINGS, ...login, ...args];
-  return { ...fields, port, command: words.map(quoteWord).join(' '), cwd: createEmptyProject() };
+  const command = words.map(quoteWord).join(' ');
+  // Redis listens at once, but Valkey first calibrates its clock for 30 ms. A scenario must work with both.
+  return { ...fields, port, command, cwd: createEmptyProject(), holdsConnections: true };
 }
 
 /** In the user's project, the server would load any `dump.rdb` that lies there. */

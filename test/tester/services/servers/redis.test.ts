@@ -100,9 +100,13 @@ serial('a reference to a file of variables is refused, and not taken for the pas
 function connectAtOnce(t: ExecutionContext, script: string): string {
   const client = `require('node:net').connect(6379, 'redis').on('error', ({ code }) => console.log(code))
     .on('data', (reply) => console.log(String(reply).trim())).write('PING\\r\\n');`;
-  const file = writeProject(t, 'services: { redis: { use: redis } }\nclients: client.cjs\nend: 200', {
-    'client.cjs': client,
-  });
+  const file = writeProject(
+    t,
+    'services: { redis: { use: redis }, client: { file: client.cjs } }\nend: 200',
+    {
+      'client.cjs': client,
+    },
+  );
   const cwd = dirname(file);
   writeFileSync(`${cwd}/redis-server`, `#!/bin/sh\n${script}\n`, { mode: 0o755 });
   runApplication([file], cwd, { PATH: `${cwd}:${process.env['PATH']}` });
