@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import { badInput } from '../../../base/os/user-error.ts';
 import { type CommandPlan, type RedisPlan, SERVER_PORTS } from '../../../sim/scenario/services.ts';
 import { quoteWord } from '../../../systems/process/command-words.ts';
-import { tryFindProgram } from '../../../systems/process/find-program.ts';
+import { isExecutable, listSearchFolders } from '../../../systems/process/find-program.ts';
 import { getLauncher } from '../../../systems/process/launcher.ts';
 import { ROOT_MARK } from '../native/project.ts';
 import { formatInstall } from './recipe.ts';
@@ -16,7 +16,9 @@ const SETTINGS = ['--save', '', '--bind', '0.0.0.0', '--protected-mode', 'no', '
 
 /** Links are not resolved: Debian's lead to `redis-check-rdb`, which acts by the name that it is started with. */
 export function findRedis(): string | undefined {
-  return tryFindProgram('redis-server') ?? tryFindProgram('valkey-server');
+  return listSearchFolders()
+    .flatMap((folder) => [join(folder, 'redis-server'), join(folder, 'valkey-server')])
+    .find(isExecutable);
 }
 
 /** @throws UserError if no server is installed, or the plan refers to a file of variables */

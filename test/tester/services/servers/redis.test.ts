@@ -96,7 +96,7 @@ serial('a reference to a file of variables is refused, and not taken for the pas
   await t.throwsAsync(runClient(t, fields, ''), { message: /redis: use: redis reads no envFile/ });
 });
 
-/** Runs a client that connects at once, where `redis-server` is a script. Returns the client's log. */
+/** Runs a client that connects at once, with a script as the first server in PATH. Returns the client's log. */
 function connectAtOnce(t: ExecutionContext, script: string): string {
   const client = `require('node:net').connect(6379, 'redis').on('error', ({ code }) => console.log(code))
     .on('data', (reply) => console.log(String(reply).trim())).write('PING\\r\\n');`;
@@ -108,7 +108,7 @@ function connectAtOnce(t: ExecutionContext, script: string): string {
     },
   );
   const cwd = dirname(file);
-  writeFileSync(`${cwd}/redis-server`, `#!/bin/sh\n${script}\n`, { mode: 0o755 });
+  writeFileSync(`${cwd}/valkey-server`, `#!/bin/sh\n${script}\n`, { mode: 0o755 });
   runApplication([file], cwd, { PATH: `${cwd}:${process.env['PATH']}` });
   return Object.entries(filesIn(`${cwd}/out`)).find(([path]) => path.endsWith('client1.log'))?.[1] ?? '';
 }
