@@ -24,7 +24,7 @@ const planted: readonly (readonly [title: string, text: string, fault: string])[
   ['a definite field', 'class A { b!: number }', 'asserts with !'],
   ['a barrel', "export type { A } from './a.ts';", 'only passes on what others export'],
   ['a test that hides the others', "test.serial.only('a', (t) => t.pass());", 'leaves test.only behind'],
-  ['a property without await', "test('a', () => { fc.assert(property); });", 'does not await fast-check'],
+  ['a property without await', "test('a', () => { fc\n.assert(property); });", 'does not await fast-check'],
 ];
 
 for (const [title, text, fault] of planted) {

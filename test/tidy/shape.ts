@@ -42,7 +42,7 @@ function loneTest(node: ts.Node): string | undefined {
 
 /** fast-check runs a property asynchronously. A test that does not wait for it checks nothing. */
 function forgottenProperty(node: ts.Node): string | undefined {
-  if (!ts.isCallExpression(node) || !/^fc\.(assert|check|sample)$/.test(node.expression.getText()))
+  if (!ts.isCallExpression(node) || !/^fc\s*\.(assert|check|sample)$/.test(node.expression.getText()))
     return undefined;
   const outer = ts.findAncestor(node, (one) => ts.isAwaitExpression(one) || ts.isStatement(one));
   return outer && ts.isAwaitExpression(outer) ? undefined : 'does not await fast-check';

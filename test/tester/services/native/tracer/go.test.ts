@@ -17,7 +17,7 @@ traced(
     const command = [compiler, '--noEmit', '--extendedDiagnostics', '--lib', 'es5', 'one.ts'];
     const [first, second] = [1, 1].map((seed) => runUntil(startTraced(command, { folder, seed }), 0));
     t.regex(String(first?.lines), /TS2322.*Memory allocs: +\d+.*Total time: +0\.000s/);
-    t.is(first?.ended, 'exit status 1');
+    t.is(first?.ended, 'exit status 2');
     t.deepEqual(second, first);
   },
 );
