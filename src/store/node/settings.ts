@@ -183,6 +183,8 @@ export interface Settings extends CacheSettings, Protections {
   readonly cellPrefix?: string;
   /** The maximum total size of the keys and values in a node's hints, in bytes. */
   readonly hintBytes: number;
+  /** The limit for `StorageSize.bytes`; see `memory-policy.ts`. With a capacity, a replica evicts above it. */
+  readonly maxMemoryBytes?: number;
   /** The interval between batches of hints replayed to one owner, and the timeout of a batch. */
   readonly hintReplayTicks: Ticks;
   /** `snapshotGrowth` applies only to a log with more entries than this. 0 disables all snapshots. */

@@ -238,7 +238,7 @@ const FIELDS = {
   finishPrimaryLast: onOff('the decision of a transaction is kept until all its keys have their values'),
 } satisfies Readonly<
   Record<
-    Exclude<keyof Settings, 'cellPrefix' | 'capacityMemoryBytes'> | 'bootLikeServer' | 'runLikeServer',
+    Exclude<keyof Settings, 'cellPrefix' | 'maxMemoryBytes'> | 'bootLikeServer' | 'runLikeServer',
     unknown
   >
 >;

@@ -26,8 +26,6 @@ export interface CacheSettings {
   readonly capacityEntries: number;
   /** The maximum total size of the keys and values per replica, or 0 for no limit. */
   readonly capacityBytes: number;
-  /** With a capacity: a replica also evicts above this `StorageSize.bytes`. Set by the driver, never by a scenario. */
-  readonly capacityMemoryBytes?: number;
 }
 
 const MIB = 1024 * 1024;

@@ -2,6 +2,7 @@ import type { Key, NodeId } from '../../../base/model/ids.ts';
 import type { StoredRecord } from '../../../base/model/record.ts';
 import { addTicks, type Tick } from '../../../base/model/time.ts';
 import { compareVersion, type KeyVersion } from '../../../base/model/version.ts';
+import { hasCapacity } from '../cache/cache-settings.ts';
 import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
 import type { Message } from '../message.ts';
@@ -57,7 +58,13 @@ export class HintedHandoff {
     const existingHint = hints.get(owner, record.key);
     if (existingHint === undefined || compareVersion(existingHint.record.version, record.version) < 0) {
       const bytes = sizeOfHint(record);
-      if (hints.bytes + this.#pendingBytes + bytes > this.#settings.hintBytes) {
+      const { hintBytes, maxMemoryBytes } = this.#settings;
+      // With a capacity, values make room for a hint.
+      const isFull =
+        maxMemoryBytes !== undefined &&
+        !hasCapacity(this.#settings) &&
+        this.#log.state.getMemoryBytes() >= maxMemoryBytes;
+      if (isFull || hints.bytes + this.#pendingBytes + bytes > hintBytes) {
         effects.note({ kind: 'hint-dropped', owner, key: record.key, reason: 'full' });
         return undefined;
       }

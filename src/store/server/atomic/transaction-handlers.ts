@@ -31,8 +31,7 @@ async function commit(
   transaction: Transaction,
   conflictStatus: 409 | 412,
 ) {
-  for (const { key, value } of transaction.writes)
-    if (value !== null) call.atomics.checkRoom(KEY_CELLS + key, value);
+  for (const { key, value } of transaction.writes) call.atomics.checkRoom(KEY_CELLS + key, value);
   const id = parameters.idempotencyToken?.id;
   const attempt = parseRepeatedHeader(call.headers) === false ? 'first' : 'repeated';
   const result = await run(call, parameters, 'transact', {

@@ -78,7 +78,7 @@ test('an eviction spares a key whose deletion is not durable yet', (t) => {
 });
 
 test('values are evicted at the memory limit, far below the capacity', (t) => {
-  const replica = new FullReplica({ capacityEntries: 1_000, capacityMemoryBytes: 2.5 * RECORD_BYTES });
+  const replica = new FullReplica({ capacityEntries: 1_000, maxMemoryBytes: 2.5 * RECORD_BYTES });
   t.deepEqual(
     ['a', 'b', 'c', 'd'].map((name) => replica.put(name, '1')),
     [[], [], ['a'], ['b']],

@@ -71,7 +71,8 @@ test('cas: a read of an expired value proposes its tombstone', (t) => {
   const accept = sends(promised).flatMap(({ message }) =>
     message.kind === 'accept' ? [message.record] : [],
   );
-  t.deepEqual(accept[0], { key: record.key, version, value: null });
+  const lineage = { recent: [], forgotten: { ...record.version, expired: true } };
+  t.deepEqual(accept[0], { key: record.key, version, value: null, lineage });
   t.deepEqual(replies(hear({ kind: 'accepted', request: REQUEST, ballot: version })), NOT_FOUND);
 });
 
