@@ -78,8 +78,8 @@ export const TRANSACTION_SHORTCUT_MUTANTS: readonly Mutant[] = [
   {
     name: 'lineage-forgets-others',
     file: 'src/store/node/replication/lineage.ts',
-    find: 'version.writer !== ballot.writer || version.incarnation !== ballot.incarnation',
-    replace: 'version.writer === ballot.writer',
+    find: 'return hasToken || !isOwn ||',
+    replace: 'return hasToken || isOwn ||',
     breaks: 'a cell forgets the writes of other nodes, which take them for refused',
   },
   {
