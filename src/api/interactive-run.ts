@@ -8,7 +8,8 @@ import { namesOnly, withReruns } from '../sim/scenario/expand/services.ts';
 import type { HostPlan, Scenario } from '../sim/scenario/scenario.ts';
 import type { RareEvent } from '../sim/trace/event.ts';
 import type { SimulationOptions } from '../sim/world/simulation-options.ts';
-import { MACHINE_BUSY_MESSAGE, playUntilOverOrHung } from '../systems/protocol/time-limit.ts';
+import { playUntilOverOrHung } from '../systems/protocol/time-limit.ts';
+import { MachineBusyError } from '../systems/sandbox/tracer-error.ts';
 
 /**
  * Acts added by the test are numbered from here, above those of any scenario file. An act's number keys its
@@ -240,7 +241,7 @@ export class InteractiveRun {
     // busy.
     const lastSuspectTick = this.now + 1;
     simulate(this.#scenarioUntil(/* exclusive */ lastSuspectTick + 1));
-    throw badInput(`tick ${this.now}: ${MACHINE_BUSY_MESSAGE}`);
+    throw new MachineBusyError(`tick ${this.now}`);
   }
 
   #dropFulfilledConditions(): void {

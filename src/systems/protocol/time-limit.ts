@@ -5,6 +5,7 @@ import type { LoadedCode } from '../../sim/scenario/protocol-program.ts';
 import type { Recorder } from '../../sim/trace/recorder.ts';
 import type { Simulation } from '../../sim/world/simulation.ts';
 import { CustomProtocolError, type ErrorOrigin } from '../sandbox/custom-protocol-error.ts';
+import { MachineBusyError } from '../sandbox/tracer-error.ts';
 
 /** The wall-clock limit for one tick. Most take under 1 ms, so exceeding it indicates an infinite loop. */
 const TICK_LIMIT_MS = 1_200;
@@ -18,10 +19,6 @@ const UNCHECKED_IDLE_TICKS = 1_000;
 const KNOWN_HANG_LIMIT_MS = 100;
 /** With more steps per node than this, a tick that times out without being stuck in one step is a flood. */
 const FLOOD_STEPS_PER_NODE = 100;
-
-/** The message for a tick that timed out but finished when replayed, so that the protocol is not at fault. */
-export const MACHINE_BUSY_MESSAGE =
-  'the machine was too busy to finish this tick in time, but a replay found no endless loop; run it again';
 
 /** How far a run has got. Nodes update it in every step, and the watchdog uses it to report endless loops. */
 export interface Progress {
@@ -56,7 +53,7 @@ const lastHungTicks = new WeakMap<LoadedCode, HungTick>();
 /**
  * Runs a custom protocol's simulation to its last tick, under a watchdog that detects infinite loops.
  * @param openSimulation called a second time to replay up to a loop and locate it
- * @throws CustomProtocolError if a tick times out
+ * @throws CustomProtocolError if a tick does not end; MachineBusyError if it ends in the replay
  */
 export function simulateWithTimeLimit(
   openSimulation: (recorder?: Recorder) => Simulation<ServingNode>,
@@ -68,6 +65,8 @@ export function simulateWithTimeLimit(
   const timedRun = { simulation, program, seed, playTick: () => simulation.playOrSkipTicks() };
   const hungTick = playUntilOverOrHung(timedRun, () => simulation.isOver);
   if (hungTick === undefined) return simulation;
+  // If the replay ends, the next run must get its full time.
+  lastHungTicks.delete(program);
   const error =
     hungTick.error ?? locateLoop(openSimulation(), program, hungTick, getHosting(simulation).progress);
   lastHungTicks.set(program, { ...hungTick, error });
@@ -140,10 +139,11 @@ function locateLoop(
   while (replay.world.now < tick) replay.playTick();
   const origin = { host, hostAndTime: getHosting(replay).formatHostAndTime(host, now) };
   const location = locateEndlessLoop?.(() => replay.playTick());
+  // An empty string is a loop at an unknown location.
+  if (location === undefined) throw new MachineBusyError(origin.hostAndTime);
   const isStuck = getHosting(replay).progress.steps === steps;
   const isCrowded = steps - stepsBefore > FLOOD_STEPS_PER_NODE * replay.world.hosts.length;
-  if (location === undefined || message === undefined || isStuck || !isCrowded)
-    return createLoopError(location, { origin });
+  if (message === undefined || isStuck || !isCrowded) return createLoopError(location, { origin });
   return new CustomProtocolError(
     `a flood of messages keeps this tick from ending; check whether each message causes several more. The last one began with ${message.slice(0, 60)}`,
     { kind: 'endless-loop', origin },
@@ -162,13 +162,7 @@ export function callWithTimeLimit(
   if (location !== undefined) throw createLoopError(location, findOrigin ? { origin: findOrigin() } : {});
 }
 
-function createLoopError(
-  location: string | undefined,
-  facts: { readonly origin?: ErrorOrigin },
-): CustomProtocolError {
-  // Undefined means that the replayed tick finished. An empty string is a loop at an unknown location.
-  if (location === undefined)
-    return new CustomProtocolError(MACHINE_BUSY_MESSAGE, { ...facts, isMachineBusy: true });
+function createLoopError(location: string, facts: { readonly origin?: ErrorOrigin }): CustomProtocolError {
   const problem = `it is in an endless loop${location === '' ? '' : ` (${location})`}`;
   return new CustomProtocolError(problem, { kind: 'endless-loop', ...facts, place: location });
 }

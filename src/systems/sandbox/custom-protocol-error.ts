@@ -9,8 +9,6 @@ export interface ErrorFacts extends ErrorCause {
    * real clock, has interrupted a loop.
    */
   readonly kind?: 'liveness' | 'endless-loop' | undefined;
-  /** Whether the watchdog has ended a run that was only slow. */
-  readonly isMachineBusy?: boolean;
   readonly origin?: ErrorOrigin;
   /** The position in the user's code, such as `shop.js:6:1`. */
   readonly place?: string | undefined;

@@ -12,7 +12,6 @@ const mutants = listMutants(editReference([]));
 function findFailure(protocol: string): string | undefined {
   for (const name of [...HARDER.toReversed(), ...CLASSIC]) {
     const run = catchError(CustomProtocolError, () => open(name, { protocol })());
-    if (run instanceof Error && run.facts.isMachineBusy) throw run;
     if (run instanceof Error) return `${name}: ${run.message}`;
     if (run.verdict === 'broken') return `${name}: ${run.kinds[0] ?? 'lost points'}`;
   }

@@ -3,8 +3,10 @@ import type { ExecutionContext } from 'ava';
 import test from 'ava';
 import { must } from '../../../src/base/lib/assert.ts';
 import { simulate } from '../../../src/runner/run/simulate.ts';
+import { runSeed } from '../../../src/runner/search/sweep/run-seed.ts';
 import type { ProtocolProgram } from '../../../src/sim/scenario/protocol-program.ts';
 import { runWithTimeLimit } from '../../../src/systems/sandbox/load/watchdog.ts';
+import { MachineBusyError } from '../../../src/systems/sandbox/tracer-error.ts';
 import { prepareTestcase } from '../../../src/tester/load.ts';
 import { writeFiles } from '../sandbox/globals/run-files.ts';
 
@@ -15,14 +17,18 @@ const SPIN = `export default () => {
   return {};
 };\n`;
 
-/** @returns runs the protocol, and counts how often the watchdog has been asked */
-function open(t: ExecutionContext, protocol: string, change: Partial<ProtocolProgram>) {
+function build(t: ExecutionContext, protocol: string, change: Partial<ProtocolProgram>) {
   const file = join(writeFiles(t, { 'protocol.ts': protocol }), 'scenario.json');
   const text = JSON.stringify({ title: 'x', protocol: 'protocol.ts', cluster: { nodes: 1 }, end: 200 });
   const scenario = prepareTestcase({ file, text }).build(1);
   const own = must(scenario.protocol, 'a protocol');
   const program = { ...must(own.program, 'a program'), ...change };
-  return () => simulate({ ...scenario, protocol: { ...own, program } });
+  return { ...scenario, protocol: { ...own, program } };
+}
+
+function open(t: ExecutionContext, protocol: string, change: Partial<ProtocolProgram>) {
+  const scenario = build(t, protocol, change);
+  return () => simulate(scenario);
 }
 
 test('a run of many slow steps is played to its end, however long it takes', (t) => {
@@ -65,5 +71,20 @@ test('a tick that takes long once, and not again, is no fault of the protocol', 
       return false;
     },
   });
-  t.throws(play, { message: /^node 1, tick 0: the machine was too busy .*; run it again$/ });
+  t.throws(play, {
+    instanceOf: MachineBusyError,
+    message: /^node 1, tick 0 could not .* too busy .*; run it again$/,
+  });
+});
+
+test('a search repeats a run that a busy machine has ended, with the full time limit', (t) => {
+  const limits: number[] = [];
+  const scenario = build(t, 'export default () => ({});\n', {
+    runWithTimeLimit: (part, limitMs) => {
+      part(() => true);
+      return limits.push(limitMs) > 1;
+    },
+  });
+  t.is(runSeed({ kind: 'scenario', build: () => scenario }, 1).verdict, 'passed');
+  t.is(new Set(limits).size, 1);
 });

@@ -120,9 +120,9 @@ class RunCollector {
 
   /** Throws the error if no node has caused it, or the run is too long to show. */
   finishWithError(scenario: Scenario, error: CustomProtocolError): PlayedRun {
-    const { origin, kind, isMachineBusy } = error.facts;
+    const { origin, kind } = error.facts;
     const events = kind === 'endless-loop' ? this.#events.slice(0, MAX_FLOOD_EVENTS) : this.#events;
-    if (origin === undefined || isMachineBusy || events.length > MAX_KEPT_EVENTS) throw error;
+    if (origin === undefined || events.length > MAX_KEPT_EVENTS) throw error;
     const stopTick = events.at(-1)?.tick ?? 0;
     const shown = { ...scenario, endTick: tick(stopTick + 1) };
     const run = convertRecording({

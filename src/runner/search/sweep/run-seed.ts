@@ -11,7 +11,7 @@ import { runsStore } from '../../../sim/scenario/own-node.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { toShortage } from '../../../systems/process/shortage.ts';
 import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
-import { ShortageError, TracerError } from '../../../systems/sandbox/tracer-error.ts';
+import { repeatIfBusy, ShortageError, TracerError } from '../../../systems/sandbox/tracer-error.ts';
 import {
   type Failure,
   identifyError,
@@ -63,7 +63,10 @@ export function runSeed(
   try {
     scenario = build(seed);
     if (set !== undefined && runsStore(scenario)) scenario = { ...scenario, isExperiment: true };
-    const outcome = kind === 'classic' ? runClassic(scenario) : runScenario(scenario, context);
+    const built = scenario;
+    const outcome = repeatIfBusy(() =>
+      kind === 'classic' ? runClassic(built) : runScenario(built, context),
+    );
     return outcome.facts && set === undefined
       ? { ...outcome, facts: { ...outcome.facts, values: [] } }
       : outcome;

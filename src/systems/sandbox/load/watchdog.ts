@@ -3,11 +3,14 @@ import { readFileSync } from 'node:fs';
 import type Inspector from 'node:inspector';
 import { availableParallelism, loadavg } from 'node:os';
 import { performance } from 'node:perf_hooks';
+import { getHeapStatistics } from 'node:v8';
 import { createContext, Script } from 'node:vm';
 import { isSystemError } from '../../../base/os/system-error.ts';
 
 /** After this long, `isLate` tells `work` to return, so that only a stuck step hits the hard limit. */
 const SOFT_LIMIT_MS = 100;
+/** A garbage collection can stop any tick for about this long, however little its own code does. */
+const GC_MS_PER_HEAP_BYTE = 2 / 2 ** 20;
 /** Cap on the factor by which time limits are stretched on a busy machine. */
 const MAX_SLOWDOWN = 10;
 /** How long a slowdown estimate is cached. Machine load changes slowly. */
@@ -45,7 +48,7 @@ export function runWithTimeLimit(work: (isLate: () => boolean) => void, limitMs:
   scriptGlobals.work = () => work(() => performance.now() > lateAt);
   try {
     WORK_SCRIPT.runInContext(scriptGlobals, {
-      timeout: Math.ceil(SOFT_LIMIT_MS + limitMs * estimateSlowdown()),
+      timeout: Math.ceil(SOFT_LIMIT_MS + (limitMs + estimateGcMs()) * estimateSlowdown()),
       displayErrors: false,
     });
     return true;
@@ -56,6 +59,10 @@ export function runWithTimeLimit(work: (isLate: () => boolean) => void, limitMs:
     isWatchActive = false;
     scriptGlobals.work = () => {};
   }
+}
+
+function estimateGcMs(): number {
+  return GC_MS_PER_HEAP_BYTE * getHeapStatistics().used_heap_size;
 }
 
 /** Whether a debugger may be attached. Time limits are then off, since it may pause at a breakpoint. */

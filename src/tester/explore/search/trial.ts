@@ -25,6 +25,7 @@ import type { AnyNote } from '../../../sim/trace/kinds.ts';
 import { formatLogLine } from '../../../sim/trace/process-note.ts';
 import type { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
 import { summarizeError } from '../../../systems/sandbox/error-context.ts';
+import { repeatIfBusy } from '../../../systems/sandbox/tracer-error.ts';
 import { toFileAndLine } from '../../services/report/error-source.ts';
 import type { Terrain } from './fault-menu.ts';
 import { type RoundsPlan, toSchedule, withRoundsPlan } from './rounds/plan.ts';
@@ -108,6 +109,10 @@ export function createSurvey(): Survey {
 }
 
 export function runTrial(base: Scenario, planned: Trial): TrialResult & { readonly tally: Tally } {
+  return repeatIfBusy(() => playTrial(base, planned));
+}
+
+function playTrial(base: Scenario, planned: Trial): ReturnType<typeof runTrial> {
   const [survey, trial, events] = [createSurvey(), toOptional(planned), [] as RareEvent[]];
   const { scenario, outcome, outages, moments } = playRun(
     withTrial(base, trial),

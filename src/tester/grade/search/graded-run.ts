@@ -18,6 +18,7 @@ import { extendLoad } from '../../../sim/scenario/workload.ts';
 import type { Refusal } from '../../../sim/trace/disk-event.ts';
 import { findServer, type RareEvent } from '../../../sim/trace/event.ts';
 import { shorten } from '../../../sim/trace/format/name.ts';
+import { repeatIfBusy } from '../../../systems/sandbox/tracer-error.ts';
 import { describeError, runTrial, type Trial, type TrialResult } from '../../explore/search/trial.ts';
 import { watchRun } from '../../services/explain/observe-run.ts';
 import { findColumn, findPromise, getReadChecker, listChecks, listModels } from './checks.ts';
@@ -47,6 +48,10 @@ const TURNS_PER_DEATH = 4;
 const MAX_ERROR_LENGTH = 600;
 
 export function runGraded(stated: Scenario): { grade: RunGrade; failures: readonly RecordedFailure[] } {
+  return repeatIfBusy(() => playAndGrade(stated));
+}
+
+function playAndGrade(stated: Scenario): ReturnType<typeof runGraded> {
   const planned = { ...lightenLoad(stated), expectations: listChecks(stated, listModels(stated)[0]) };
   const [trace, events] = [new TraceIndex(), [] as RareEvent[]];
   const refusals: Refusal[] = [];
