@@ -161,7 +161,7 @@ export const SUBJECTS: readonly Subject[] = [
       readSwarmHunt('purged-locks'),
     ],
   },
-  { mutants: LISTING_MUTANTS, hunts: [readSwarmHunt('listings')] },
+  { mutants: LISTING_MUTANTS, hunts: [readHunt('half stored writes'), readSwarmHunt('listings')] },
   { mutants: WATCH_MUTANTS, hunts: [readHunt('watchers')] },
   {
     mutants: CACHE_MUTANTS,
