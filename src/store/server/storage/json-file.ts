@@ -81,7 +81,7 @@ export class JsonFileEngine implements Engine {
   #serialize(): string {
     const rest: JsonEntry[] = [];
     const keys: [string, JsonRecord][] = [];
-    for (const entry of this.#state.toEntries()) {
+    for (const entry of this.#state.toSnapshot()) {
       if (entry.kind === 'put') keys.push([entry.record.key, toJsonRecord(entry.record)]);
       else rest.push(toJsonEntry(entry));
     }
