@@ -222,6 +222,7 @@ export const ATOMIC_ROUTES: Readonly<Record<string, Route<AtomicContext>>> = {
       404: NOT_FOUND,
       412: CHANGED,
       422: WRITE_ERRORS[422],
+      507: WRITE_ERRORS[507],
       ...ERRORS,
     },
     handle: serve(handleDelete),

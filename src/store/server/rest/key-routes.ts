@@ -75,7 +75,7 @@ const IDEMPOTENCY_KEY_REUSED = problemResponse(
   'Another write of this key had the same Idempotency-Key; this one did not happen',
 );
 const NO_MEMORY = problemResponse(
-  'A replica is out of memory; nothing was changed. Reads and deletes still work',
+  'A replica is out of memory; nothing was changed. Reads and plain deletes still work',
 );
 const NOT_FOUND = jsonResponse('No such key', { const: { found: false } });
 const KEY_PAGE_SCHEMA = {
@@ -200,6 +200,7 @@ export const KEY_ROUTES: Readonly<Record<string, Route<KeyContext>>> = {
       412: PRECONDITION_FAILED,
       422: IDEMPOTENCY_KEY_REUSED,
       503: TIMED_OUT,
+      507: NO_MEMORY,
     },
     handle: handleKey,
   },
