@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
 import { join } from 'node:path';
@@ -57,6 +58,45 @@ test.serial('invalid HTTP and oversized requests get a problem as reply', async 
     t.regex(answer, new RegExp(`^HTTP/1.1 ${status} `), text.slice(0, 60));
   }
   t.is((await send('GET', `http://${address}/kv/k`)).status, 404);
+});
+
+const formatHead = (line: string, header = 'content-length: 11'): string =>
+  `${line} HTTP/1.1\r\nhost: localhost\r\n${header}\r\n\r\n`;
+const formatPut = (key: string): string => `${formatHead(`PUT /kv/${key}`)}{"value":1}`;
+
+/** Returns the statuses of all responses. Sends `rest` after a 408. Without one, it closes its side at once. */
+async function listStatuses(address: string, text: string, rest?: string): Promise<string> {
+  const socket = connect({ port: Number(address.split(':')[1]), host: '127.0.0.1', allowHalfOpen: true });
+  let received = '';
+  socket.on('data', (part) => (received += part)).write(text);
+  if (rest === undefined) socket.end();
+  else socket.on('end', () => socket.end(rest));
+  await once(socket, 'close');
+  return Array.from(received.matchAll(/HTTP\/1.1 (\d+)/g), ([, status]) => status).join();
+}
+
+test.serial('after an error, finished requests get their own responses, and no other one runs', async (t) => {
+  const { address } = await openLoneServer(t, { requestTimeoutMs: 1_000 });
+  await send('PUT', `http://${address}/kv/kept`, '{"value":1}');
+  const [late, remove] = [formatPut('late'), 'DELETE /kv/kept'];
+  const cases: readonly (readonly [statuses: string, text: string, rest?: string])[] = [
+    ['408', late.slice(0, 20), late.slice(20)],
+    ['408', late.slice(0, -3), late.slice(-3) + late],
+    ['408', formatHead(remove), '{"value":1}'],
+    ['400', `${formatHead(remove, 'transfer-encoding: chunked')}no chunk\r\n`],
+    ['200,408', formatPut('a') + late.slice(0, -3), late.slice(-3)],
+    ['200,200,400', `${formatPut('b')}${formatPut('c')}hello\r\n\r\n${late}`],
+    ['200,400', formatPut('d') + late.slice(0, -3)],
+    ['200,431', formatPut('e') + formatHead(remove, `bomb: ${'x'.repeat(20_000)}`)],
+  ];
+  t.deepEqual(
+    await Promise.all(cases.map(([, text, rest]) => listStatuses(address, text, rest))),
+    cases.map(([statuses]) => statuses),
+  );
+  // This write follows any that the connections could still have started.
+  await send('PUT', `http://${address}/kv/f`, '{"value":1}');
+  t.is((await send('GET', `http://${address}/kv`)).body, '{"keys":["a","b","c","d","e","f","kept"]}');
+  t.is((await send('DELETE', `http://${address}/kv/kept`, '{}', { 'content-length': '2' })).status, 200);
 });
 
 const withManyFiles = needs(succeeds('ulimit -n 10500', 'a limit of 10 500 open files')).test;

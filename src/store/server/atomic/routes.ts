@@ -317,6 +317,7 @@ export const ATOMIC_ROUTES: Readonly<Record<string, Route<AtomicContext>>> = {
   'DELETE /locks/{name}': {
     summary: 'Release a lock',
     parameters: [TOKEN, TIMEOUT],
+    requestBody: { ...bodyOf({ token: INTEGER }), required: false },
     responses: {
       200: jsonResponse('Free, and not granted since', objectOf({ token: INTEGER })),
       409: LOST,

@@ -1,4 +1,5 @@
 import { isUtf8 } from 'node:buffer';
+import { once } from 'node:events';
 import type { IncomingMessage } from 'node:http';
 import { brotliDecompress, gunzip, inflate } from 'node:zlib';
 import { isDeeperThan } from '../../../base/lib/json.ts';
@@ -26,6 +27,16 @@ const ADMIN_BODY_LIMIT: BodyLimit = {
   maxBytes: MAX_ADMIN_BODY_BYTES,
   detail: `the body is larger than ${MAX_ADMIN_BODY_BYTES} bytes`,
 };
+
+/** Source: RFC 9112, §6.3. */
+export function hasBody({ headers }: IncomingMessage): boolean {
+  return headers['transfer-encoding'] !== undefined || Number(headers['content-length']) > 0;
+}
+
+/** Waits for the end of a body, which then reads as empty. Throws `Problem` if the connection closes first. */
+export async function skipBody(request: IncomingMessage): Promise<void> {
+  await once(request.resume(), 'end').catch(() => Promise.reject(createIncompleteProblem()));
+}
 
 /** Returns one field of the JSON body of an admin request. Throws `Problem` if the body is not JSON. */
 export async function readBodyField(request: IncomingMessage, name: string): Promise<unknown> {
@@ -79,7 +90,12 @@ function createTooLargeProblem({ detail }: BodyLimit): Problem {
   return new Problem(413, 'Too large', detail);
 }
 
+function createIncompleteProblem(): Problem {
+  return badRequest('the body is incomplete');
+}
+
 function readBytes(request: IncomingMessage, limit: BodyLimit): Promise<Buffer> {
+  if (request.readableEnded) return Promise.resolve(Buffer.alloc(0));
   if (Number(request.headers['content-length']) > limit.maxBytes)
     return Promise.reject(createTooLargeProblem(limit));
   return new Promise((resolve, reject) => {
@@ -92,7 +108,7 @@ function readBytes(request: IncomingMessage, limit: BodyLimit): Promise<Buffer> 
       else chunks.push(chunk);
     });
     request.on('end', () => resolve(chunks.length === 1 ? (chunks[0] as Buffer) : Buffer.concat(chunks)));
-    request.on('error', () => reject(badRequest('the body is incomplete')));
+    request.on('error', () => reject(createIncompleteProblem()));
   });
 }
 

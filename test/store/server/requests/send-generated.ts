@@ -19,7 +19,12 @@ export function sendHttp(
   origin: string,
   { method, path, headers: given, body, token }: HttpContent,
 ): Promise<Response> {
-  const headers = { ...given, ...(token !== undefined && { authorization: `Bearer ${token}` }) };
+  const headers = {
+    // node:http announces no body of a DELETE by itself.
+    ...(body !== undefined && { 'content-length': Buffer.byteLength(body) }),
+    ...given,
+    ...(token !== undefined && { authorization: `Bearer ${token}` }),
+  };
   return new Promise((resolve) => {
     const onError = (error: Error): void => resolve({ status: 0, body: error.message });
     const sent = request(origin, { method, path, headers, agent }, (response) => {
