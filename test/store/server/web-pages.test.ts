@@ -7,6 +7,10 @@ import { TestCluster } from './running.ts';
 const PAGE = { origin: 'http://other.test' };
 const IMAGE = { 'sec-fetch-site': 'cross-site', 'sec-fetch-mode': 'no-cors' };
 const LINK = { 'sec-fetch-site': 'cross-site', 'sec-fetch-mode': 'navigate' };
+/** Under such an address, an image or a script has neither `Origin` nor `Sec-Fetch-Site`. */
+const UNMARKED = { host: '[::ffff:7f00:1]:80', 'user-agent': 'Mozilla/5.0 (X11; Linux x86_64) Chrome/156.0' };
+const POWERSHELL = { 'user-agent': 'Mozilla/5.0 (Windows NT 10.0; en-US) WindowsPowerShell/5.1' };
+const PROXIED = { origin: 'http://localhost:8080' };
 
 test.serial('without a token, no page of another site can use a node or the controller', async (t) => {
   const cluster = await TestCluster.start(1, ['--compat']);
@@ -22,21 +26,35 @@ test.serial('without a token, no page of another site can use a node or the cont
     for (const headers of [PAGE, { origin: 'null' }, { origin: 'http://127.0.0.1:1' }])
       t.regex((await write(headers)).body, /"status":403.*--token/);
     t.is((await write({ origin })).status, 200);
-    for (const host of ['other.test:80', '127.0.0.1.other.test', 'localhost.other.test']) {
+    t.is((await write({ ...PROXIED, 'sec-fetch-site': 'same-origin' })).status, 200);
+    t.is((await write({ ...PROXIED, 'sec-fetch-site': 'same-site' })).status, 403);
+    for (const host of ['other.test:80', '127.0.0.1.other.test', 'localhost.other.test', 'notlocalhost']) {
       t.regex((await send('GET', `${origin}/kv`, undefined, { host })).body, /"status":403.*--insecure/);
       for (const path of ['/health', '/ready']) t.is(await get(path, { host, ...PAGE }), 200);
     }
-    for (const host of ['LocalHost:80', '[::1]:80', '10.0.0.1']) t.is(await get('/kv', { host }), 200);
+    for (const host of ['LocalHost:80', 'db.localhost:80', '[::1]:80', '10.0.0.1'])
+      t.is(await get('/kv', { host }), 200);
     t.deepEqual([await get('/kv', IMAGE), await get('/kv', LINK)], [403, 200]);
-    for (const headers of [IMAGE, LINK]) t.is(await get(`${setKey}?key=k&value=v`, headers), 403);
+    for (const headers of [IMAGE, LINK, UNMARKED, { ...UNMARKED, referer: 'http://other.test/' }])
+      t.is(await get(`${setKey}?key=k&value=v`, headers), 403);
+    for (const headers of [{}, POWERSHELL, { ...UNMARKED, referer: `http://${UNMARKED.host}/` }])
+      t.is(await get(`${setKey}?key=k&value=v`, headers), 200);
+    t.is(await get('/kv', UNMARKED), 200);
   }
-  const connect = async (headers: Record<string, string>) =>
-    (await send('GET', `${cluster.controller}/socket.io/?EIO=4&transport=polling`, undefined, headers))
-      .status;
+  const connect = async (headers: Record<string, string>, query = '') =>
+    (
+      await send(
+        'GET',
+        `${cluster.controller}/socket.io/?EIO=4&transport=polling${query}`,
+        undefined,
+        headers,
+      )
+    ).status;
   t.deepEqual(
     [await connect(PAGE), await connect({ host: 'other.test' }), await connect({})],
     [403, 403, 200],
   );
+  t.deepEqual([await connect(UNMARKED), await connect({}, '&j=0')], [403, 403]);
 });
 
 test('a name is allowed by --listen, --advertise, --insecure or a token, and a foreign page only by a token', (t) => {
