@@ -7,6 +7,7 @@ import type {
   TransactionWrite,
 } from '../../../base/model/transaction.ts';
 import { KEY_CELLS } from '../../node/transactions/cell.ts';
+import { toStrongEtag } from '../rest/etag.ts';
 import { extractValue } from '../rest/kv-value.ts';
 import { parseKeyInPath, parseRepeatedHeader, QueryParameters } from '../rest/parameters.ts';
 import { badRequest, DetailedProblem, Problem } from '../rest/problem.ts';
@@ -115,7 +116,7 @@ function writeKey(call: AtomicCall, parameters: QueryParameters, write: Transact
   const { 'if-match': ifMatch, 'if-none-match': ifNoneMatch } = call.headers;
   const checks: TransactionCheck[] = [];
   if (ifMatch !== undefined) {
-    const [, rev] = /^"?([^"*,\s]+)"?$/.exec(ifMatch.trim()) ?? [];
+    const [, rev] = /^"?([^"*,\s]+)"?$/.exec(toStrongEtag(ifMatch)) ?? [];
     if (rev === undefined) throw badRequest(`If-Match is ${ifMatch}; allowed: one rev`);
     checks.push({ key, rev });
   }

@@ -9,19 +9,14 @@ export function computeEtag(value: string): string {
 }
 
 /**
- * Whether an If-Match header, such as `"a", "b"` or `*`, matches `value`, which is null for an absent key.
+ * Removes the `W/` that a compressing proxy puts before an ETag. RFC 9110 (§13.1.1) lets no weak ETag satisfy
+ * If-Match, but ours still identifies exactly one value.
  */
-export function matchesEtag(header: string, value: string | null): boolean {
-  if (header.trim() === '*') return value !== null;
-  if (value === null) return false;
-  const etag = computeEtag(value);
-  return header.split(',').some((candidate) => candidate.trim() === etag);
+export function toStrongEtag(etag: string): string {
+  return etag.trim().replace(/^W\//, '');
 }
 
-/**
- * Whether an If-None-Match header matches `value`. Uses weak comparison (RFC 9110, §13.1.2), because a
- * compressing proxy may have added a `W/` prefix to the ETag.
- */
-export function matchesIfNoneMatch(header: string, value: string): boolean {
-  return matchesEtag(header.replaceAll(/(?<=^|[, ])W\//g, ''), value);
+/** Whether If-Match or If-None-Match, such as `"a", "b"` or `*`, matches the value of a key. */
+export function matchesEtag(header: string, value: string): boolean {
+  return header.trim() === '*' || header.split(',').map(toStrongEtag).includes(computeEtag(value));
 }

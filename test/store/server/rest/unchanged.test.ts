@@ -22,3 +22,13 @@ test.serial('a value that If-None-Match names is not sent again', async (t) => {
   t.is(refused.status, 412);
   t.regex(JSON.stringify(refused.body), /holds a value; a plain PUT replaces it/);
 });
+
+test.serial('If-Match takes an ETag that a proxy has made weak', async (t) => {
+  const { address } = await openLoneServer(t);
+  for (const url of [`http://${address}/kv/k`, `http://${address}/txn/kv/k`]) {
+    await send('PUT', url, '{"value":1}');
+    const headers = { 'if-match': `W/${(await send('GET', url)).headers['etag']}` };
+    t.is((await send('PUT', url, '{"value":2}', headers)).status, 200);
+    t.is((await send('PUT', url, '{"value":3}', headers)).status, 412);
+  }
+});
