@@ -82,7 +82,10 @@ async function writeTestKeys(pool: WorkerPool): Promise<HttpReply> {
 }
 
 function writeKey(pool: WorkerPool, key: string, value: string): Promise<HttpReply> {
-  return forwardOrThrow(pool, `/setKey?key=${encodeURIComponent(key)}&value=${encodeURIComponent(value)}`);
+  return pool.requestChange(
+    `/setKey?key=${encodeURIComponent(key)}&value=${encodeURIComponent(value)}`,
+    'GET',
+  );
 }
 
 async function forwardOrThrow(pool: WorkerPool, path: string): Promise<HttpReply> {

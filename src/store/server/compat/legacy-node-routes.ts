@@ -1,7 +1,7 @@
 import type { Operation, OperationResult } from '../../../base/model/operation.ts';
 import type { NodeContext } from '../rest/node-routes.ts';
 import { QueryParameters } from '../rest/parameters.ts';
-import { Problem } from '../rest/problem.ts';
+import { Problem, unknownOutcome } from '../rest/problem.ts';
 import type { HttpReply } from '../rest/reply.ts';
 import type { LegacyReply } from '../rest/router.ts';
 import { dumpRecords, requireCore } from '../rest/status-routes.ts';
@@ -56,6 +56,7 @@ function createKeyReply({ kind, key }: Operation, result: OperationResult): Http
   if (result.kind === 'ok') return { body: JSON.stringify({ status: 'success', key }) };
   if (result.kind === 'failed' && result.reason === 'not-found')
     return { status: 404, body: JSON.stringify({ key, value: null }) };
-  const failure = result.kind === 'failed' ? 'failed' : 'may or may not have succeeded';
-  throw new Problem(503, 'Too few replicas', `the ${isRead ? 'read' : 'write'} ${failure}: retry`);
+  if (result.kind === 'unknown' && !isRead)
+    throw unknownOutcome('Too few replicas', 'the write may or may not have succeeded');
+  throw new Problem(503, 'Too few replicas', `the ${isRead ? 'read' : 'write'} failed: retry`);
 }

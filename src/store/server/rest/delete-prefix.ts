@@ -5,7 +5,7 @@ import { listPage } from './list-page.ts';
 import { formatCursor } from './multi-key.ts';
 import { QueryParameters } from './parameters.ts';
 import { badRequest, Problem } from './problem.ts';
-import { type ResponseWriter, sendBody } from './reply.ts';
+import { getRetryHeader, type ResponseWriter, sendBody } from './reply.ts';
 
 /** This many keys are listed, and then deleted at once. */
 const KEYS_PER_BATCH = 100;
@@ -81,5 +81,5 @@ function sendIncomplete(
   const detail =
     'not all keys were deleted in time, or too few replicas replied (with --capacity, every node must): send the request again';
   const body = JSON.stringify({ status: 'partial_failure', deleted, outcome, detail });
-  sendBody(response, 503, body, ['retry-after', '1']);
+  sendBody(response, 503, body, getRetryHeader(outcome));
 }

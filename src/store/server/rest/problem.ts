@@ -18,6 +18,11 @@ export class Problem extends Error {
     this.headers = headers;
   }
 
+  /** `unknown` if the request may have had an effect, or may still have one. */
+  get outcome(): 'failed' | 'unknown' {
+    return 'failed';
+  }
+
   get body(): string {
     const { status, title, message } = this;
     return JSON.stringify({ type: 'about:blank', title, status, detail: message });
@@ -33,6 +38,10 @@ export class DetailedProblem extends Problem {
     this.fields = fields;
   }
 
+  override get outcome(): 'failed' | 'unknown' {
+    return this.fields['outcome'] === 'unknown' ? 'unknown' : 'failed';
+  }
+
   override get body(): string {
     return formatJson({ ...(JSON.parse(super.body) as object), ...this.fields });
   }
@@ -44,5 +53,9 @@ export const methodNotAllowed = (method: string, allowed: readonly string[]): Pr
     'allow',
     allowed.join(', '),
   ]);
+
+/** Creates a 503 error for a request that may have had an effect, or may still have one. */
+export const unknownOutcome = (title: string, detail: string): Problem =>
+  new DetailedProblem(503, title, detail, { outcome: 'unknown' });
 
 export const badRequest = (detail: string): Problem => new Problem(400, 'Bad request', detail);

@@ -10,7 +10,7 @@ import type { Log } from '../log.ts';
 import { StorageError } from '../storage/storage-error.ts';
 import { readBodyField } from './body.ts';
 import { QueryParameters } from './parameters.ts';
-import { badRequest, Problem } from './problem.ts';
+import { badRequest, Problem, unknownOutcome } from './problem.ts';
 import { type HttpReply, jsonReply } from './reply.ts';
 
 const OUTCOME_POLL_MS = 10;
@@ -106,9 +106,11 @@ export class RingChanges {
     if (!(await isNodeAt(this.#httpClient, id, address))) return undefined;
     const extras = { timeoutMs: REMOVAL_TIMEOUT_MS };
     // A version that cannot leave permanently refuses the parameter on this route, and would ignore it on the other.
-    return mode === 'permanent'
+    const reply = await (mode === 'permanent'
       ? this.#httpClient.request('DELETE', address, `/cluster/nodes/${id}?permanent=true`, extras)
-      : this.#httpClient.request('POST', address, '/cluster/leave', extras);
+      : this.#httpClient.request('POST', address, '/cluster/leave', extras));
+    if (reply !== undefined) return reply;
+    throw unknownOutcome('No reply', `node ${id} did not reply, and may still leave: send the request again`);
   }
 
   /** A process ignores requests until it has been granted its node ID, and once it stops. */
@@ -159,8 +161,7 @@ export class RingChanges {
     if (node.core === undefined) return accepted;
     if (await this.#waitUntil(() => node.core?.hasUnsyncedRingRequest === false, SYNC_TIMEOUT_MS))
       return accepted;
-    throw new Problem(
-      503,
+    throw unknownOutcome(
       'Not ready',
       `node ${node.id} has not stored the removal in time, and it may still take effect: check that disk, and send it again`,
     );
@@ -228,8 +229,7 @@ export class RingChanges {
             : 'that change has ended, and another has begun; GET /ring shows it',
         );
       case 'unknown':
-        throw new Problem(
-          503,
+        throw unknownOutcome(
           'Not ready',
           `no majority of the owners has voted in time, and ${action} may still take effect; send it again, or to another node`,
         );

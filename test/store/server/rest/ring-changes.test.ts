@@ -22,8 +22,8 @@ function sendGoOn(outcome?: RingActionOutcome) {
 test('an action gets 202 only if it has taken effect', async (t) => {
   t.like(await sendGoOn('done'), { status: 202 });
   t.like(await t.throwsAsync(sendGoOn('nothing-pending')), { status: 409 });
-  t.like(await t.throwsAsync(sendGoOn('unknown')), { status: 503 });
-  t.like(await t.throwsAsync(sendGoOn()), { status: 503 });
+  t.like(await t.throwsAsync(sendGoOn('unknown')), { status: 503, outcome: 'unknown' });
+  t.like(await t.throwsAsync(sendGoOn()), { status: 503, outcome: 'failed' });
 });
 
 /** Node 1 is in epoch 2, and a ballot tells it of epoch 5. `stored` gets the epoch of each durable request. */
