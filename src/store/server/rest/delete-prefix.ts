@@ -23,6 +23,7 @@ export async function handleDeletePrefix(
   const parameters = new QueryParameters(query, ['prefix', 'limit', 'cursor', 'level', 'timeout_ms']);
   const { prefix, level, givenLimit = Number.POSITIVE_INFINITY, timeoutMs = LIMITS.timeoutMs } = parameters;
   if (prefix === '') throw badRequest('prefix is missing or empty: name the prefix of the keys to delete');
+  requestQueue.checkServing();
   const deadline = performance.now() + timeoutMs;
   // Without a timeout of its own, a request fails as soon as one step is slow.
   const getClientMs = () =>
