@@ -26,6 +26,7 @@ interface TokenLists {
 export class Tokens {
   readonly #settings: TokenSettings;
   readonly #log: Pick<Log, 'info' | 'warn'> | undefined;
+  readonly #listeners = new Set<() => void>();
   #current: TokenLists;
 
   /** @throws ServeError if the settings contradict each other, or a file cannot be used */
@@ -46,13 +47,25 @@ export class Tokens {
     return this.#current.full[0];
   }
 
+  /** Only tokens from files can. */
+  get canChange(): boolean {
+    return (this.#settings.tokenFile ?? this.#settings.readTokenFile) !== undefined;
+  }
+
+  /** Calls `listener` after each reload, and returns the function that ends this. */
+  onReloaded(listener: () => void): () => void {
+    this.#listeners.add(listener);
+    return () => void this.#listeners.delete(listener);
+  }
+
   /** Reads the files again. If they cannot be used, the previous tokens stay valid. */
   readonly reload = (): void => {
-    if (this.#paths.length === 0) return;
+    if (!this.canChange) return;
     try {
       this.#current = readTokenLists(this.#settings);
       const { full, readOnly } = this.#current;
       this.#log?.info({ tokens: full.length, readTokens: readOnly.length }, 'read the token files again');
+      for (const listener of this.#listeners) listener();
     } catch (error) {
       if (!(error instanceof ServeError)) throw error;
       this.#log?.warn(

@@ -14,7 +14,7 @@ export async function openLoneServer(
   t: ExecutionContext,
   overrides: Readonly<Record<string, unknown>> = {},
   log: Log = silent,
-): Promise<Pick<RunningServer, 'address' | 'close' | 'node' | 'whenFailed' | 'faultInjection'>> {
+): Promise<Pick<RunningServer, 'address' | 'close' | 'node' | 'whenFailed' | 'faultInjection' | 'reload'>> {
   const longTimeouts = { operationTimeoutMs: 5_000, requestTimeoutMs: 60_000 };
   const settings = { listen: '127.0.0.1:0', replicas: 1, expectNodes: 1, ...longTimeouts, ...overrides };
   const server = await openServer(readConfiguration([{ formatName: (name) => name, values: settings }]), log);
@@ -25,8 +25,8 @@ export async function openLoneServer(
   };
   t.teardown(close);
   void server.whenFailed.then((error) => t.log(error));
-  const { address, node, whenFailed, faultInjection } = server;
-  return { address, close, node, whenFailed, faultInjection };
+  const { address, node, whenFailed, faultInjection, reload } = server;
+  return { address, close, node, whenFailed, faultInjection, reload };
 }
 
 /** Runs a cluster in this process in which every node is a replica of every key. */

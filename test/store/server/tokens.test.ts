@@ -1,12 +1,15 @@
+import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
+import { get, type IncomingMessage } from 'node:http';
 import { join } from 'node:path';
 import test from 'ava';
 import { Tokens } from '../../../src/store/server/tokens.ts';
 import { temporaryFolder } from '../../cli/application.ts';
 import { send } from './clients.ts';
-import { createRecordingLog } from './lone-server.ts';
+import { createRecordingLog, openLoneServer } from './lone-server.ts';
 import { openManualCluster } from './manual-cluster.ts';
 import { until } from './running.ts';
+import { StoreClient } from './store-client.ts';
 
 test('the token of a running cluster is changed in its file, and nodes with either token serve together', async (t) => {
   const { address, serve } = await openManualCluster(t);
@@ -34,6 +37,49 @@ test('the token of a running cluster is changed in its file, and nodes with eith
   first.process.kill('SIGHUP');
   await first.says('"because":"SIGHUP"');
   t.deepEqual([await put(0, 'old'), await put(0, 'new')], [401, 200]);
+});
+
+test.serial('a revoked token loses its watches, and other tokens keep theirs', async (t) => {
+  const tokenFile = join(temporaryFolder(t), 'tokens');
+  writeFileSync(tokenFile, 'old\nnew\n');
+  const { address, node, reload } = await openLoneServer(t, { tokenFile });
+  await until('ready', async () => node.unreadyReason === undefined || undefined);
+  const openWatch = async (path: string, token: string): Promise<IncomingMessage> => {
+    const request = get(`http://${address}${path}`, { headers: { authorization: `Bearer ${token}` } });
+    t.teardown(() => void request.destroy());
+    const [response] = await once(request, 'response');
+    return response.on('error', () => {}).resume();
+  };
+  const kept = await openWatch('/watch', 'new');
+  const revoked = [await openWatch('/watch', 'old'), await openWatch('/txn/watch', 'old')];
+  const calls = [{}, { service: 'Atomic' as const }].map((options) => {
+    const client = new StoreClient(address, { ...options, token: 'old' });
+    t.teardown(() => client.close());
+    return t.throwsAsync(Array.fromAsync(client.watch({})), { message: /UNAUTHENTICATED/ });
+  });
+  await until('all watches', async () => node.watchers.count === 5 || undefined);
+
+  writeFileSync(tokenFile, 'new\n');
+  reload();
+  await until('the end', async () => revoked.every(({ destroyed }) => destroyed) || undefined);
+  await Promise.all(calls);
+  t.deepEqual([node.watchers.count, kept.destroyed], [1, false]);
+});
+
+test.serial('a peer stays connected only if it has a token that is still valid', async (t) => {
+  const tokenFile = join(temporaryFolder(t), 'tokens');
+  writeFileSync(tokenFile, 'old\nnew\n');
+  const first = await openLoneServer(t, { tokenFile });
+  const { node: rotated, reload } = await openLoneServer(t, { tokenFile, join: [first.address] });
+  await openLoneServer(t, { token: 'old', join: [first.address] });
+  await until('both peers', async () => first.node.mesh.connected().length === 2 || undefined);
+
+  writeFileSync(tokenFile, 'new\n');
+  first.reload();
+  reload();
+  t.deepEqual(first.node.mesh.connected(), []);
+  await until('one peer', async () => first.node.mesh.connected().length > 0 || undefined);
+  t.deepEqual(first.node.mesh.connected(), [rotated.id]);
 });
 
 test('a token file that cannot be used leaves the previous tokens valid', (t) => {

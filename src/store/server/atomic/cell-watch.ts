@@ -7,7 +7,7 @@ import { KEY_CELLS, LOCK_CELLS, parseCell } from '../../node/transactions/cell.t
 import { parseKey } from '../rest/parameters.ts';
 import { badRequest } from '../rest/problem.ts';
 import { encodePositionToken, parseWatchStart, requireRingForWatch } from '../rest/watch-position.ts';
-import type { Watcher, WatchRegistry } from '../runtime/watchers.ts';
+import type { WatchClient, Watcher, WatchRegistry } from '../runtime/watchers.ts';
 import type { AtomicService } from './atomic-service.ts';
 import { visitCells } from './visit-cells.ts';
 
@@ -31,8 +31,7 @@ export type CellEvent =
 
 export interface CellWatchClient {
   readonly send: (events: readonly CellEvent[]) => boolean;
-  /** `unreadyReason` is set if the node can no longer tell what changes. */
-  readonly end: (unreadyReason?: string) => void;
+  readonly end: WatchClient['end'];
 }
 
 /** Keys whose last reported state a watch remembers. Of others it may report the same state again. */
@@ -68,9 +67,9 @@ export function prepareCellWatch(
     if (after !== undefined) void visitCells(atomics, space, start, singleName !== undefined, connection);
     return watchers.open(request, {
       send: (events) => client.send(events.flatMap(translate)),
-      end: (unreadyReason) => {
+      end: (problem) => {
         connection.destroyed = true;
-        client.end(unreadyReason);
+        client.end(problem);
       },
     });
   };

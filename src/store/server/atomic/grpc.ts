@@ -20,7 +20,6 @@ import { parseJson } from '../rest/body.ts';
 import { exceedsBytes, parseKey } from '../rest/parameters.ts';
 import { DetailedProblem, Problem } from '../rest/problem.ts';
 import { parseKeepingValues } from '../rest/stored-json.ts';
-import { createUnreadyProblem } from '../rest/watch-position.ts';
 import type { AtomicHandler } from './call.ts';
 import { type CellEvent, type CellWatchRequest, prepareCellWatch } from './cell-watch.ts';
 import { handleAcquire, handleInspect, handleRelease, handleRenew } from './lock-handlers.ts';
@@ -149,7 +148,8 @@ async function serve(
   method: Method,
   call: ServerUnaryCall<Request, object>,
 ): Promise<{ readonly reply: object; readonly httpStatus: number }> {
-  accessControl.check(method.isRead ? 'GET' : 'POST', getHeader(call, 'authorization'));
+  const authorization = getHeader(call, 'authorization');
+  accessControl.check(method.isRead ? 'GET' : 'POST', authorization);
   atomics.checkSupport();
   const { request } = call;
   const { name, timeoutMs, idempotencyKey = '' } = request;
@@ -165,7 +165,8 @@ async function serve(
       readText: async () => body,
       connection: {
         get destroyed() {
-          return call.cancelled;
+          // A wait for a lock can outlast its token.
+          return call.cancelled || !(method.isRead || accessControl.mayWrite(authorization));
         },
       },
     });
@@ -188,15 +189,15 @@ type WatchCall = ServerWritableStream<CellWatchRequest, object>;
 
 function handleWatch(options: Options, call: WatchCall): void {
   try {
-    options.accessControl.check('GET', getHeader(call, 'authorization'));
+    const authorization = getHeader(call, 'authorization');
+    options.accessControl.check('GET', authorization);
     const open = prepareCellWatch(options, { ...call.request, after: call.request.after || undefined });
     const watcher = open({
       send: (events) => events.map((event) => call.write(toWatchMessage(event))).every(Boolean),
-      end: (reason) =>
-        reason === undefined
-          ? call.end()
-          : call.emit('error', toGrpcError('GET', createUnreadyProblem(reason), options)),
+      end: (problem) =>
+        problem === undefined ? call.end() : call.emit('error', toGrpcError('GET', problem, options)),
     });
+    options.accessControl.watchToken('GET', authorization, call, (problem) => watcher.close(problem));
     call.on('drain', () => watcher.resume());
     call.on('cancelled', () => watcher.close());
     call.on('error', () => watcher.close());

@@ -42,7 +42,7 @@ export interface DialerOptions {
   readonly tokens: Tokens;
   readonly listener: StreamListener;
   /** Called with each new stream, before anything has been sent on it. */
-  readonly onOpened: (stream: PeerStream) => void;
+  readonly onOpened: (stream: PeerStream, authorization: string | undefined) => void;
   /** Called when a connection ends before the handshake completes. */
   readonly onRefused: (reason: string) => void;
 }
@@ -79,7 +79,8 @@ export class Dialer {
     const client = createClient(this.address, tls());
     const { path, requestSerialize, responseDeserialize } = talkMethod;
     const metadata = new Metadata();
-    if (tokens.own !== undefined) metadata.set('authorization', `Bearer ${tokens.own}`);
+    const authorization = tokens.own === undefined ? undefined : `Bearer ${tokens.own}`;
+    if (authorization !== undefined) metadata.set('authorization', authorization);
     const call = client.makeBidiStreamRequest(path, requestSerialize, responseDeserialize, metadata);
     const onHello: StreamListener['onHello'] = (stream, hello) => this.#handleHello(stream, hello);
     const onClosed: StreamListener['onClosed'] = (stream, reason) => {
@@ -92,7 +93,7 @@ export class Dialer {
       abortCall: () => call.cancel(),
       listener: { ...listener, onHello, onClosed },
     });
-    onOpened(this.#stream);
+    onOpened(this.#stream, authorization);
   }
 
   /**

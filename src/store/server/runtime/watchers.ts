@@ -1,5 +1,6 @@
 import { must } from '../../../base/lib/assert.ts';
 import type { WatchEvent, WatchPosition } from '../../../base/model/watch-event.ts';
+import { Problem } from '../rest/problem.ts';
 import type { Runtime } from './runtime.ts';
 import { type Subscriber, WatchFeed, type WatchRequest } from './watch-feed.ts';
 
@@ -12,8 +13,12 @@ const READINESS_CHECK_MS = 250;
 export interface WatchClient {
   /** Returns false for backpressure. `Watcher.resume` must then be called once the connection drains. */
   readonly send: (events: readonly WatchEvent[]) => boolean;
-  /** Ends the response. `unreadyReason` is set if the node can no longer tell what changes. */
-  readonly end: (unreadyReason?: string) => void;
+  /** Ends the response. `problem` is set if the same watch would now be refused. */
+  readonly end: (problem?: Problem) => void;
+}
+
+export function createUnreadyProblem(reason: string): Problem {
+  return new Problem(503, 'Not ready', `this node cannot report changes, so try another node: ${reason}`);
 }
 
 /** The ring that a watch belongs to, used to validate resume positions. */
@@ -70,13 +75,15 @@ export class WatchRegistry {
           return client.send(events);
         } catch (error) {
           this.#onReplyError(error);
-          watcher.close('it could not send an event, which is a bug in Orrery; keep its log');
+          watcher.close(
+            createUnreadyProblem('it could not send an event, which is a bug in Orrery; keep its log'),
+          );
           return true;
         }
       },
-      end: (unreadyReason) => {
+      end: (problem) => {
         // `close` may be called more than once, but the response must end only once.
-        if (this.#watchers.delete(watcher)) client.end(unreadyReason);
+        if (this.#watchers.delete(watcher)) client.end(problem);
         if (this.#watchers.size === 0) clearInterval(this.#readinessTimer);
       },
     });
@@ -88,7 +95,8 @@ export class WatchRegistry {
 
   #closeIfUnready(): void {
     const reason = this.getUnreadyReason();
-    if (reason !== undefined) for (const watcher of this.#watchers) watcher.close(reason);
+    if (reason !== undefined)
+      for (const watcher of this.#watchers) watcher.close(createUnreadyProblem(reason));
   }
 
   /** Ends all watches. Their clients can resume on another node. */
@@ -123,10 +131,10 @@ export class Watcher implements Subscriber {
     this.feed.resume();
   }
 
-  close(unreadyReason?: string): void {
+  close(problem?: Problem): void {
     clearTimeout(this.#blockedTimer);
     this.feed.remove(this);
-    this.#client.end(unreadyReason);
+    this.#client.end(problem);
   }
 
   send(events: readonly WatchEvent[]): void {
