@@ -1,12 +1,12 @@
 /** Watches of the keys of transactions, and of locks: a watch of their cells, without what clients must not see. */
 import { RESERVED_PREFIX } from '../../../base/model/reserved-keys.ts';
 import type { HeldLock, RevisedValue } from '../../../base/model/transaction.ts';
-import type { WatchEvent } from '../../../base/model/watch-event.ts';
 import { toHeldLock } from '../../node/locks/lock-cell.ts';
 import { KEY_CELLS, LOCK_CELLS, parseCell } from '../../node/transactions/cell.ts';
 import { parseKey } from '../rest/parameters.ts';
 import { badRequest } from '../rest/problem.ts';
 import { encodePositionToken, parseWatchStart, requireRingForWatch } from '../rest/watch-position.ts';
+import type { FeedEvent } from '../runtime/watch-feed.ts';
 import type { WatchClient, Watcher, WatchRegistry } from '../runtime/watchers.ts';
 import type { AtomicService } from './atomic-service.ts';
 import { visitCells } from './visit-cells.ts';
@@ -80,13 +80,13 @@ function createTranslator(
   space: string,
   clusterId: string,
   resumedLock: string | undefined,
-): (event: WatchEvent) => CellEvent[] {
+): (event: FeedEvent) => CellEvent[] {
   const reported = new Map<string, string>();
   return (event) => {
     if (event.kind === 'reached') {
       const reached: CellEvent = {
         kind: 'reached',
-        position: encodePositionToken(event.position, clusterId, Date.now()),
+        position: encodePositionToken(event, clusterId),
       };
       if (resumedLock === undefined || reported.has(resumedLock)) return [reached];
       reported.set(resumedLock, '');

@@ -13,6 +13,7 @@ import { QueryParameters } from '../rest/parameters.ts';
 import { badRequest } from '../rest/problem.ts';
 import type { Route, RouteCall } from '../rest/route-table.ts';
 import { formatJson, StoredJson } from '../rest/stored-json.ts';
+import { endWatch } from '../rest/watch.ts';
 import type { WatchRegistry } from '../runtime/watchers.ts';
 import type { AtomicService } from './atomic-service.ts';
 import type { AtomicHandler } from './call.ts';
@@ -79,7 +80,7 @@ function handleWatch(context: AtomicContext, { request, response, query }: Route
   if (!startEventStream(response)) return;
   const watcher = open({
     send: (events) => events.length === 0 || response.write(Buffer.from(events.map(formatEvent).join(''))),
-    end: () => response.end(),
+    end: (problem) => endWatch(response, problem),
   });
   response.once('close', () => watcher.close());
   response.on('drain', () => watcher.resume());

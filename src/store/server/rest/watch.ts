@@ -1,11 +1,12 @@
 import type { IncomingHttpHeaders, ServerResponse } from 'node:http';
 import { formatVersion } from '../../../base/model/version.ts';
-import type { Selection, WatchEvent } from '../../../base/model/watch-event.ts';
+import type { Selection } from '../../../base/model/watch-event.ts';
+import type { FeedEvent } from '../runtime/watch-feed.ts';
 import type { WatchRegistry } from '../runtime/watchers.ts';
 import { computeEtag } from './etag.ts';
 import { startEventStream } from './event-stream.ts';
 import { QueryParameters } from './parameters.ts';
-import { badRequest } from './problem.ts';
+import { badRequest, type Problem } from './problem.ts';
 import { encodePositionToken, parseWatchStart, requireRingForWatch } from './watch-position.ts';
 
 /**
@@ -36,10 +37,20 @@ export function handleWatch(
   const watcher = watchers.open(watchRequest, {
     send: (events) =>
       response.write(Buffer.concat(events.map((event) => formatCached(event, ring.clusterId)))),
-    end: () => response.end(),
+    end: (problem) => endWatch(response, problem),
   });
   response.once('close', () => watcher.close());
   response.on('drain', () => watcher.resume());
+}
+
+/**
+ * A stream cannot change its status to 410. Its last event has an expired position instead, so that a client that
+ * reconnects gets 410, even if it had no position before.
+ */
+export function endWatch(response: ServerResponse, problem: Problem | undefined): void {
+  if (problem?.status !== 410) return void response.end();
+  const position = encodePositionToken({ position: [], completeAt: 0 }, /* clusterId */ '');
+  response.end(`event: expired\nid: ${position}\ndata: ${problem.body}\n\n`);
 }
 
 function parseSelection({ keys, prefix }: QueryParameters): Selection {
@@ -52,9 +63,9 @@ function parseSelection({ keys, prefix }: QueryParameters): Selection {
 }
 
 /** Cache of formatted events, because many clients may receive the same event. Buffers take no heap. */
-const formattedEvents = new WeakMap<WatchEvent, Buffer>();
+const formattedEvents = new WeakMap<FeedEvent, Buffer>();
 
-function formatCached(event: WatchEvent, clusterId: string): Buffer {
+function formatCached(event: FeedEvent, clusterId: string): Buffer {
   let text = formattedEvents.get(event);
   if (text === undefined) {
     text = Buffer.from(formatEvent(event, clusterId));
@@ -63,9 +74,9 @@ function formatCached(event: WatchEvent, clusterId: string): Buffer {
   return text;
 }
 
-function formatEvent(event: WatchEvent, clusterId: string): string {
+function formatEvent(event: FeedEvent, clusterId: string): string {
   if (event.kind === 'reached')
-    return `event: reached\nid: ${encodePositionToken(event.position, clusterId, Date.now())}\ndata: {}\n\n`;
+    return `event: reached\nid: ${encodePositionToken(event, clusterId)}\ndata: {}\n\n`;
   const { key, value, version } = event;
   const versionField = version === undefined ? '' : `,"version":"${formatVersion(version)}"`;
   // A stored value is JSON already, so it is not quoted.

@@ -1,8 +1,10 @@
+import { performance } from 'node:perf_hooks';
 import { must } from '../../../base/lib/assert.ts';
 import type { WatchOptions } from '../../../base/model/client-input.ts';
 import type { RequestId } from '../../../base/model/ids.ts';
 import type { WatchEvent, WatchPosition } from '../../../base/model/watch-event.ts';
 import { ReportedVersions } from '../../node/watch/watch-progress.ts';
+import type { LagMeter } from './lag-meter.ts';
 import type { Runtime } from './runtime.ts';
 
 /**
@@ -20,7 +22,26 @@ const POSITION_DELAY_MS = 50;
 const REMEMBERED_KEYS = 64;
 
 /** Which keys a subscriber watches, and from which position. */
-export type WatchRequest = Pick<WatchOptions, 'selection' | 'after' | 'fromNow'>;
+export interface WatchRequest extends Pick<WatchOptions, 'selection' | 'after' | 'fromNow'> {
+  /** The `completeAt` of the position `after`. */
+  readonly completeAt?: number;
+}
+
+export interface Reached {
+  readonly kind: 'reached';
+  readonly position: WatchPosition;
+  /** All changes before this Unix time have been reported. For a watch that lags, it is long before the event. */
+  readonly completeAt: number;
+}
+
+export type FeedEvent = Extract<WatchEvent, { readonly kind: 'changed' }> | Reached;
+
+/** What all feeds of a node share. */
+export interface SharedFeedState {
+  /** Feeds that have caught up, keyed by selection and position. */
+  readonly settledFeeds: Map<string, WatchFeed>;
+  readonly lagMeter: LagMeter;
+}
 
 /** The part of the runtime that a feed uses. */
 export type WatchingRuntime = Pick<Runtime, 'watch' | 'requestMoreEvents' | 'unwatch'>;
@@ -31,10 +52,10 @@ export interface Subscriber {
   /** How many of the feed's events it has received, including those from before it subscribed. */
   eventCount: number;
   /** The last position that it was sent. */
-  position: WatchPosition | undefined;
+  reached: Reached | undefined;
   /** Backpressure: its socket must drain before it is sent more events. */
   readonly isBlocked: boolean;
-  readonly send: (events: readonly WatchEvent[]) => void;
+  readonly send: (events: readonly FeedEvent[]) => void;
 }
 
 /**
@@ -48,11 +69,11 @@ export interface Subscriber {
 export class WatchFeed {
   readonly #runtime: WatchingRuntime;
   readonly #request: WatchRequest;
-  readonly #settledFeeds: Map<string, WatchFeed>;
+  readonly #shared: SharedFeedState;
   readonly #watchId: RequestId;
   readonly #subscribers = new Set<Subscriber>();
   /** Events that at least one subscriber has not received yet. */
-  readonly #events: WatchEvent[] = [];
+  readonly #events: FeedEvent[] = [];
   /** How many events the feed has received in total, including those no longer buffered. */
   #eventCount = 0;
   /** Changes received since the node was last granted credit. */
@@ -64,23 +85,31 @@ export class WatchFeed {
   readonly #reportedVersions = new ReportedVersions(REMEMBERED_KEYS, /* initially none */ []);
   /** The position of the last event, if that was a `reached` event. */
   #latestPosition: WatchPosition | undefined;
-  /** This feed's key in `#settledFeeds`; undefined while it is not settled. */
+  /** This feed's key in `settledFeeds`; undefined while it is not settled. */
   #settledKey: string | undefined;
   #isSending = false;
   #positionTimer: NodeJS.Timeout | undefined;
+  readonly #openedAt = performance.now();
+  /** As in `Reached`, but a `performance.now()` time. */
+  #completeAt: number;
 
-  /** @param settledFeeds shared by all feeds, and keyed by selection and position */
   constructor(
     runtime: WatchingRuntime,
-    request: WatchRequest,
-    settledFeeds: Map<string, WatchFeed>,
+    { completeAt = Date.now(), ...request }: WatchRequest,
+    shared: SharedFeedState,
     credit = MAX_UNREAD_EVENTS,
   ) {
     this.#usedCredit = MAX_UNREAD_EVENTS - credit;
     this.#runtime = runtime;
     this.#request = request;
-    this.#settledFeeds = settledFeeds;
+    this.#shared = shared;
+    this.#completeAt = this.#openedAt - Math.max(0, Date.now() - completeAt);
     this.#watchId = runtime.watch({ ...request, credit }, (event) => this.#receive(event));
+  }
+
+  /** Whether the feed is so far behind that it may have missed a deletion. It then stays so. */
+  get isExpired(): boolean {
+    return performance.now() - this.#completeAt > this.#shared.lagMeter.maxLagMs;
   }
 
   /** Adds a subscriber, which receives the buffered events and all later ones. */
@@ -106,17 +135,25 @@ export class WatchFeed {
   }
 
   #receive(event: WatchEvent): void {
+    if (this.isExpired) return;
     if (event.kind === 'changed') this.#usedCredit += 1;
     if (this.#isNewEvent(event)) {
       this.#unsettle();
       this.#latestPosition = event.kind === 'reached' ? event.position : undefined;
-      this.#events.push(event);
+      this.#events.push(event.kind === 'reached' ? this.#reach(event.position) : event);
       this.#eventCount += 1;
     }
     // The first event is never delayed, because it tells the client that the watch is established.
     const canWait = event.kind === 'reached' && this.#eventCount > 1;
     if (!canWait) this.#startSending();
     else this.#positionTimer ??= setTimeout(() => this.#startSending(), POSITION_DELAY_MS);
+  }
+
+  /** Even the first position follows all changes from before the watch. */
+  #reach(position: WatchPosition): Reached {
+    this.#completeAt = Math.max(this.#completeAt, this.#openedAt, this.#shared.lagMeter.findTime(position));
+    const lagMs = Math.ceil(performance.now() - this.#completeAt);
+    return { kind: 'reached', position, completeAt: Date.now() - lagMs };
   }
 
   /** Whether the event must be passed on. Remembers its version, in order to recognize a repetition. */
@@ -153,7 +190,7 @@ export class WatchFeed {
     if (subscriber.isBlocked || unsentCount === 0) return;
     const events = this.#events.slice(-unsentCount);
     subscriber.eventCount = this.#eventCount;
-    for (const event of events) if (event.kind === 'reached') subscriber.position = event.position;
+    for (const event of events) if (event.kind === 'reached') subscriber.reached = event;
     subscriber.send(events);
   }
 
@@ -196,12 +233,15 @@ export class WatchFeed {
     for (const subscriber of [...this.#subscribers]) {
       if (!subscriber.isBlocked || subscriber.eventCount === this.#eventCount) continue;
       const { selection } = this.#request;
-      const after = must(subscriber.position, 'position of a client that shares a feed');
+      const { position: after, completeAt } = must(
+        subscriber.reached,
+        'position of a client that shares a feed',
+      );
       this.#subscribers.delete(subscriber);
       new WatchFeed(
         this.#runtime,
-        { selection, after },
-        this.#settledFeeds,
+        { selection, after, completeAt },
+        this.#shared,
         /* credit until it reads again */ 0,
       ).add(subscriber);
     }
@@ -215,12 +255,13 @@ export class WatchFeed {
     if (this.#latestPosition === undefined) return;
     const { prefix, isSingleKey } = this.#request.selection;
     const settledKey = JSON.stringify([prefix, isSingleKey, this.#latestPosition]);
-    const settledFeed = this.#settledFeeds.get(settledKey);
+    const settledFeed = this.#shared.settledFeeds.get(settledKey);
     if (settledFeed === undefined || settledFeed === this) {
-      this.#settledFeeds.set(settledKey, this);
+      this.#shared.settledFeeds.set(settledKey, this);
       this.#settledKey = settledKey;
       return;
     }
+    settledFeed.#completeAt = Math.max(settledFeed.#completeAt, this.#completeAt);
     settledFeed.#reportedVersions.addAll(this.#reportedVersions);
     for (const subscriber of this.#subscribers) settledFeed.add(subscriber);
     this.#subscribers.clear();
@@ -228,7 +269,7 @@ export class WatchFeed {
   }
 
   #unsettle(): void {
-    if (this.#settledKey !== undefined) this.#settledFeeds.delete(this.#settledKey);
+    if (this.#settledKey !== undefined) this.#shared.settledFeeds.delete(this.#settledKey);
     this.#settledKey = undefined;
   }
 }

@@ -1,18 +1,25 @@
 import { must } from '../../../base/lib/assert.ts';
-import type { WatchEvent, WatchPosition } from '../../../base/model/watch-event.ts';
 import { Problem } from '../rest/problem.ts';
+import { LagMeter } from './lag-meter.ts';
 import type { Runtime } from './runtime.ts';
-import { type Subscriber, WatchFeed, type WatchRequest } from './watch-feed.ts';
+import {
+  type FeedEvent,
+  type Reached,
+  type SharedFeedState,
+  type Subscriber,
+  WatchFeed,
+  type WatchRequest,
+} from './watch-feed.ts';
 
 /** A client that stops reading is disconnected after this long. */
 const BLOCKED_TIMEOUT_MS = 30_000;
-/** How often a node with watches checks that it is still ready. */
-const READINESS_CHECK_MS = 250;
+/** How often a node with watches checks that it is still ready, and how far they lag. */
+const CHECK_INTERVAL_MS = 250;
 
 /** The connection to a watching client, over server-sent events or gRPC. */
 export interface WatchClient {
   /** Returns false for backpressure. `Watcher.resume` must then be called once the connection drains. */
-  readonly send: (events: readonly WatchEvent[]) => boolean;
+  readonly send: (events: readonly FeedEvent[]) => boolean;
   /** Ends the response. `problem` is set if the same watch would now be refused. */
   readonly end: (problem?: Problem) => void;
 }
@@ -21,33 +28,45 @@ export function createUnreadyProblem(reason: string): Problem {
   return new Problem(503, 'Not ready', `this node cannot report changes, so try another node: ${reason}`);
 }
 
+export function createTooOldProblem(): Problem {
+  return new Problem(
+    410,
+    'Too old',
+    'deletions after this position may be forgotten: watch without it, and drop all keys that are not reported',
+  );
+}
+
 /** The ring that a watch belongs to, used to validate resume positions. */
 export interface WatchedRing {
   /** Clusters that were founded separately have different IDs, even if they share a name. */
   readonly clusterId: string;
   readonly members: readonly number[];
+  /** How long deletions are remembered. An older position could miss some. */
+  readonly maxLagMs: number;
 }
 
 /**
  * All open watches on this node. A watch streams the changes of a key or prefix to a client. Watches end when
- * the node is not ready, since their clients would take its silence to mean that nothing changes.
+ * the node is not ready, since their clients would take its silence to mean that nothing changes. A watch also ends
+ * when it lags by more than tombstones live.
  */
 export class WatchRegistry {
   readonly #getRuntime: () => Runtime | undefined;
   readonly getUnreadyReason: () => string | undefined;
   readonly #onReplyError: (error: unknown) => void;
   /** Runs only while there are watches. */
-  #readinessTimer: NodeJS.Timeout | undefined;
+  #checkTimer: NodeJS.Timeout | undefined;
   readonly #watchers = new Set<Watcher>();
-  /** Feeds that have caught up, which watches of the same keys can share. */
-  readonly #settledFeeds = new Map<string, WatchFeed>();
+  readonly #shared: SharedFeedState;
 
   /** @param getRuntime returns undefined while the node is not serving */
   constructor(
     getRuntime: () => Runtime | undefined,
     getUnreadyReason: () => string | undefined,
     onReplyError: (error: unknown) => void,
+    tombstoneLifeMs: number,
   ) {
+    this.#shared = { settledFeeds: new Map(), lagMeter: new LagMeter(tombstoneLifeMs) };
     this.#onReplyError = onReplyError;
     this.#getRuntime = getRuntime;
     this.getUnreadyReason = getUnreadyReason;
@@ -62,13 +81,13 @@ export class WatchRegistry {
     const core = this.#getRuntime()?.core;
     const clusterId = core?.epoch?.cluster;
     if (core === undefined || clusterId === undefined) return undefined;
-    return { clusterId, members: [...core.members()] };
+    return { clusterId, members: [...core.members()], maxLagMs: this.#shared.lagMeter.maxLagMs };
   }
 
   /** Opens a watch. The caller must first check that `ring` is defined. */
   open(request: WatchRequest, client: WatchClient): Watcher {
     const runtime = must(this.#getRuntime(), 'runtime: a watch needs a serving node');
-    const feed = new WatchFeed(runtime, request, this.#settledFeeds);
+    const feed = new WatchFeed(runtime, request, this.#shared);
     const watcher = new Watcher(feed, {
       send: (events) => {
         try {
@@ -84,16 +103,20 @@ export class WatchRegistry {
       end: (problem) => {
         // `close` may be called more than once, but the response must end only once.
         if (this.#watchers.delete(watcher)) client.end(problem);
-        if (this.#watchers.size === 0) clearInterval(this.#readinessTimer);
+        if (this.#watchers.size > 0) return;
+        clearInterval(this.#checkTimer);
+        this.#shared.lagMeter.stop();
       },
     });
     if (this.#watchers.size === 0)
-      this.#readinessTimer = setInterval(() => this.#closeIfUnready(), READINESS_CHECK_MS).unref();
+      this.#checkTimer = setInterval(() => this.#check(runtime), CHECK_INTERVAL_MS).unref();
     this.#watchers.add(watcher);
     return watcher;
   }
 
-  #closeIfUnready(): void {
+  #check(runtime: Runtime): void {
+    this.#shared.lagMeter.update(runtime);
+    for (const watcher of this.#watchers) if (watcher.feed.isExpired) watcher.close(createTooOldProblem());
     const reason = this.getUnreadyReason();
     if (reason !== undefined)
       for (const watcher of this.#watchers) watcher.close(createUnreadyProblem(reason));
@@ -113,7 +136,7 @@ export class Watcher implements Subscriber {
   // `WatchFeed` writes these three fields; see `Subscriber`.
   feed: WatchFeed;
   eventCount = 0;
-  position: WatchPosition | undefined;
+  reached: Reached | undefined;
   isBlocked = false;
   readonly #client: WatchClient;
   #blockedTimer: NodeJS.Timeout | undefined;
@@ -137,7 +160,7 @@ export class Watcher implements Subscriber {
     this.#client.end(problem);
   }
 
-  send(events: readonly WatchEvent[]): void {
+  send(events: readonly FeedEvent[]): void {
     if (this.#client.send(events)) return;
     this.isBlocked = true;
     this.#blockedTimer = setTimeout(() => this.close(), BLOCKED_TIMEOUT_MS);

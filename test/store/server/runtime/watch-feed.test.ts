@@ -2,6 +2,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import test from 'ava';
 import { type Key, type NodeId, requestId } from '../../../../src/base/model/ids.ts';
 import type { WatchEvent } from '../../../../src/base/model/watch-event.ts';
+import { LagMeter } from '../../../../src/store/server/runtime/lag-meter.ts';
 import {
   WatchFeed,
   type WatchingRuntime,
@@ -46,10 +47,10 @@ const changed = (counter: number): WatchEvent => ({
 
 /** Clients that write down what they get; each may be made to read nothing. */
 function openClients(runtime: FakeRuntime, count: number) {
-  const settled = new Map<string, WatchFeed>();
+  const shared = { settledFeeds: new Map<string, WatchFeed>(), lagMeter: new LagMeter(Infinity) };
   return Array.from({ length: count }, () => {
     const client = { values: [] as string[], canRead: true };
-    const watcher = new Watcher(new WatchFeed(runtime, { selection: { prefix: '' } }, settled), {
+    const watcher = new Watcher(new WatchFeed(runtime, { selection: { prefix: '' } }, shared), {
       send: (events) => {
         for (const event of events) if (event.kind === 'changed') client.values.push(event.value ?? 'none');
         return client.canRead;
