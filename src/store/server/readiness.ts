@@ -1,6 +1,7 @@
 import { performance } from 'node:perf_hooks';
 import type { NodeId } from '../../base/model/ids.ts';
 import type { Node } from '../node/node.ts';
+import { DetailedProblem } from './rest/problem.ts';
 import type { Runtime } from './runtime/runtime.ts';
 
 /** A node that loses its majority still counts as ready for this long, in case the peers reconnect. */
@@ -60,6 +61,26 @@ export function findUnreadyReason(state: ReadinessState): string | undefined {
     return findClockProblem(runtime.core);
   // The message counts only the other owners, so subtract this node.
   return `it can reach only ${reachableCount - 1} of the ${ownerCount - 1} other owners of the ring${failureSuffix}${advice}`;
+}
+
+/** The part of `LiveNode` that `checkServing` reads. */
+interface ServingNode {
+  readonly id: NodeId;
+  readonly core: Node | undefined;
+  readonly mesh: { connected(): readonly NodeId[] };
+  readonly isServing: boolean;
+  readonly unreadyReason: string | undefined;
+}
+
+/**
+ * Throws a 503 `Problem` if the node has no cluster, or a new cluster lacks nodes. Once those have met, requests wait
+ * for the moment that they need to agree.
+ */
+export function checkServing(node: ServingNode, expectedNodes: number): void {
+  const lacksNodes = node.core?.isForming === true && node.mesh.connected().length + 1 < expectedNodes;
+  if (node.isServing && !lacksNodes) return;
+  const detail = `nothing was changed, since node ${node.id} is not ready: ${node.unreadyReason}`;
+  throw new DetailedProblem(503, 'Not ready', detail, { outcome: 'failed' });
 }
 
 /** Returns why the node's clock keeps it from serving, if it does. */
