@@ -40,6 +40,7 @@ test.serial('without a token, no page of another site can use a node or the cont
     for (const headers of [{}, POWERSHELL, { ...UNMARKED, referer: `http://${UNMARKED.host}/` }])
       t.is(await get(`${setKey}?key=k&value=v`, headers), 200);
     t.is(await get('/kv', UNMARKED), 200);
+    t.is((await send('PUT', `${origin}/kv/by-script`, '{"value":1}', UNMARKED)).status, 200);
   }
   const connect = async (headers: Record<string, string>, query = '') =>
     (
@@ -60,8 +61,9 @@ test.serial('without a token, no page of another site can use a node or the cont
 test('a name is allowed by --listen, --advertise, --insecure or a token, and a foreign page only by a token', (t) => {
   const host = 'db.test:5001';
   const allows = (settings: HostSettings & { token?: string }, headers = {}) =>
-    new AccessControl(new Tokens(settings), settings).findSiteProblem('GET', { host, ...headers }) ===
-    undefined;
+    new AccessControl(new Tokens(settings), settings).findSiteProblem('GET', {
+      headers: { host, ...headers },
+    }) === undefined;
   t.false(allows({ listen: 'other.test:5001' }));
   for (const settings of [{ listen: 'DB.test:1' }, { advertise: host }, { insecure: true }]) {
     t.true(allows(settings));
