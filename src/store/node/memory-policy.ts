@@ -28,6 +28,8 @@ export type MemoryState = 'free' | 'full' | 'exhausted';
 const FULL_SHARE = 0.95;
 /** The reserve ends at this fraction of the limit. */
 export const RESERVE_SHARE = 1.1;
+/** Cells are dropped only from this fraction, so that the transactions in flight can end. */
+const CELL_SHARE = 1.15;
 
 type PolicyParts = Pick<NodeParts, 'view' | 'store' | 'capacity'>;
 
@@ -93,23 +95,22 @@ export class MemoryPolicy {
     return currentValue === null || textBytes(value) > textBytes(currentValue);
   }
 
-  /** Returns the message without the records for which there is no room, as if the network had lost them. */
+  /** Returns the message without the values for which there is no room, as if the network had lost them. */
   dropWrites(message: Message): Message | undefined {
     return this.usedBytes < this.#limitBytes ? message : mapRecords(message, (record) => this.#admit(record));
   }
 
   #admit(record: StoredRecord): StoredRecord | undefined {
     const { key, value } = record;
-    const hasReserve = this.state !== 'exhausted';
-    const isOfCell = isCell(key, this.#settings.cellPrefix);
     // Even a deletion first makes a cell grow.
-    if (isOfCell && hasReserve) return record;
+    if (isCell(key, this.#settings.cellPrefix))
+      return this.usedBytes >= CELL_SHARE * this.#limitBytes && this.#growsValue(record) ? undefined : record;
     if (this.#growsValue(record)) return undefined;
-    if (hasReserve || isOfCell) return record;
+    if (this.state !== 'exhausted') return record;
+    // Without this record, reads of the key would find no quorum, and its tombstone could not be purged. So only its
+    // lineage goes. The entry of a deletion takes the place of the promise.
     const addedEntries = countEntries(record) - countEntries(this.#parts.store.getDurable(key));
-    if (value !== null) return addedEntries > 0 ? undefined : record;
-    // A deletion must arrive, or else no replica could purge it. Its own entry replaces the promise.
-    return addedEntries > 1 ? settle(record) : record;
+    return addedEntries > (value === null ? 1 : 0) ? settle(record) : record;
   }
 }
 

@@ -31,6 +31,8 @@ const ROUTES = [
   ['DELETE', '/kv/KEY', { 'if-match': computeEtag('1') }],
   ['PUT', '/txn/kv/KEY'],
   ['DELETE', '/txn/kv/KEY'],
+  ['POST', '/txn', {}, '{"read":["KEY-a","KEY-b"]}'],
+  ['POST', '/locks/KEY', {}, '{"holder":"h","ttl_ms":1000}'],
 ];
 
 /** Each run has only some kinds of request, so that those which free memory do not hide the others. */
@@ -90,20 +92,37 @@ for (const seed of seeds) {
       };
 
       const [requests] = await fc.sample(mixes, { seed, numRuns: 1 });
-      await sendAll(requests, ({ route: [method, path, condition], nth, value, repeated, node }, index) => {
-        const token = repeated && { 'idempotency-key': `request-${index}`, 'idempotency-repeated': repeated };
-        const body = method === 'PUT' || method === 'POST' ? `{"value":${value}}` : undefined;
-        return sendAndMeasure(method, node, path.replace('KEY', `k${nth}`), body, { ...condition, ...token });
-      });
+      await sendAll(
+        requests,
+        ({ route: [method, path, condition, text], nth, value, repeated, node }, index) => {
+          const token = repeated && {
+            'idempotency-key': `request-${index}`,
+            'idempotency-repeated': repeated,
+          };
+          const valueBody = method === 'PUT' || method === 'POST' ? `{"value":${value}}` : undefined;
+          const body = text?.replaceAll('KEY', `k${nth}`) ?? valueBody;
+          return sendAndMeasure(method, node, path.replace('KEY', `k${nth}`), body, {
+            ...condition,
+            ...token,
+          });
+        },
+      );
       t.log(`${[...new Set(requests.map(({ route }) => JSON.stringify(route)))]}: ${getBytes()} bytes`);
 
-      // Two clients delete each key, also the missing ones, while the large values still fill the nodes.
-      const keys = Array.from({ length: 2.5 * SMALL_KEY_COUNT }, (_, index) => `k${index >> 1}`);
+      const keys = Array.from({ length: 1.25 * SMALL_KEY_COUNT }, (_, nth) => `k${nth}`);
       const statuses = new Set();
-      await sendAll(keys, async (key, index) =>
-        statuses.add((await sendAndMeasure('DELETE', index, `/kv/${key}`)).status),
-      );
-      t.false(statuses.has(507));
+      await sendAll(keys.slice(0, 200), async (key, index) => {
+        for (const node of [index, index + 1])
+          statuses.add((await sendAndMeasure('GET', node, `/kv/${key}`)).status);
+      });
+      // Two clients delete each key, also the missing ones, while the large values still fill the nodes. One may lose.
+      await sendAll(keys, async (key, index) => {
+        const replies = await Promise.all(
+          [index, index + 1].map((node) => sendAndMeasure('DELETE', node, `/kv/${key}`)),
+        );
+        statuses.add(Math.min(...replies.map(({ status }) => status)));
+      });
+      t.deepEqual([...statuses].sort(), [200, 404]);
       t.true(peakBytes <= MAX_BYTES, `${peakBytes} bytes`);
       if (isPeerDown) return;
 

@@ -47,7 +47,9 @@ test.serial(
     const perform = async (call, request) => {
       const process = processCount++;
       events.push({ process, type: 'invoke', ...call });
-      const { status, body } = await request().catch((error) => ({ status: error.outcome }));
+      const { status, body } = await request().catch((error) =>
+        error.outcome === undefined ? Promise.reject(error) : { status: error.outcome },
+      );
       const isRead = call.f === 'read' && (status === 200 || status === 404);
       const value = isRead ? (body.value ?? null) : call.value;
       const type = isRead || status < 300 ? 'ok' : status === 'unknown' ? 'info' : 'fail';

@@ -173,3 +173,27 @@ test('a --max-memory beyond the heap of Node is refused with what to do', async 
   t.is(await node.ended, 3);
   t.regex(node.output, /--max-memory exceeds the \d+ MB .*NODE_OPTIONS=--max-old-space-size=\d+/);
 });
+
+test.serial(
+  'beyond its reserve, a node refuses a transaction that reads missing keys, and stores no lineage',
+  async (t) => {
+    const { address, node } = await openLoneServer(t, { maxMemory: '1MB' });
+    await send('PUT', `http://${address}/kv/held`, '{"value":1}');
+    for (const name of ['a', 'b'])
+      await send('PUT', `http://${address}/kv/${name}`, JSON.stringify({ value: 'x'.repeat(600_000) }));
+    const read = async (...keys: string[]) =>
+      (await send('POST', `http://${address}/txn`, JSON.stringify({ read: keys }))).status;
+    t.deepEqual([await read('x'), await read('x', 'y')], [200, 507]);
+    const version = { counter: 9_999, writer: nodeId(2), incarnation: 1 };
+    const record = {
+      key: key('held'),
+      value: '2',
+      version,
+      lineage: { recent: [{ id: 'my-token', version }] },
+    };
+    t.deepEqual(
+      node.mesh.filterMessage({ kind: 'store', request: requestId(1), records: [record] }).records,
+      [{ ...record, lineage: { recent: [], forgotten: version } }],
+    );
+  },
+);

@@ -34,7 +34,8 @@ const createChangeHandler =
     const parameters = new QueryParameters(call.query, ['token', 'timeout_ms']);
     const name = parseKeyInPath(call.pathParameter);
     const change = parseLockChange(await call.readText(), parameters.getText('token'));
-    const { token } = change;
+    const { token, value } = change;
+    if (kind === 'renew' && value !== undefined) call.atomics.checkRoom(LOCK_CELLS + name, value);
     if ((await run(call, parameters, kind, { name, ...change })).kind === 'done') return jsonReply({ token });
     throw new Problem(
       409,

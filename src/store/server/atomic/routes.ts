@@ -311,6 +311,7 @@ export const ATOMIC_ROUTES: Readonly<Record<string, Route<AtomicContext>>> = {
       200: jsonResponse('Renewed', objectOf({ token: INTEGER })),
       409: LOST,
       413: WRITE_ERRORS[413],
+      507: WRITE_ERRORS[507],
       ...ERRORS,
     },
     handle: serve(handleRenew),

@@ -7,6 +7,8 @@ import type {
   TransactionWrite,
 } from '../../../base/model/transaction.ts';
 import { KEY_CELLS } from '../../node/transactions/cell.ts';
+import { getCellName } from '../../node/transactions/checks.ts';
+import { getReceiptCellName } from '../../node/transactions/receipts.ts';
 import { toStrongEtag } from '../rest/etag.ts';
 import { extractValue } from '../rest/kv-value.ts';
 import { parseKeyInPath, parseRepeatedHeader, QueryParameters } from '../rest/parameters.ts';
@@ -32,8 +34,8 @@ async function commit(
   transaction: Transaction,
   conflictStatus: 409 | 412,
 ) {
-  for (const { key, value } of transaction.writes) call.atomics.checkRoom(KEY_CELLS + key, value);
   const id = parameters.idempotencyToken?.id;
+  checkRoomForIntents(call, transaction, id);
   const attempt = parseRepeatedHeader(call.headers) === false ? 'first' : 'repeated';
   const result = await run(call, parameters, 'transact', {
     transaction,
@@ -48,6 +50,20 @@ async function commit(
     );
   const check = transaction.checks[result.check];
   throw new DetailedProblem(conflictStatus, 'Check failed', describeFailure(check), { check });
+}
+
+/** An intent on a missing key leaves a cell, even if the key is only read. See `readWithoutIntents`. */
+function checkRoomForIntents(
+  { atomics }: AtomicCall,
+  { checks, reads, writes }: Transaction,
+  id: string | undefined,
+): void {
+  for (const { key, value } of writes) atomics.checkRoom(KEY_CELLS + key, value);
+  const readCells = [...checks.map(getCellName), ...reads.map((key) => KEY_CELLS + key)];
+  const newCells = [...new Set(readCells)].filter((name) => !atomics.hasCell(name));
+  if (writes.length === 0 && newCells.length <= 1) return;
+  if (id !== undefined) newCells.push(getReceiptCellName({ id }));
+  for (const name of newCells) atomics.checkRoom(name, null);
 }
 
 function describeFailure(check: TransactionCheck | undefined): string {
