@@ -17,7 +17,7 @@ const quick: readonly (readonly [mutant: string, report: RegExp, hunt?: string, 
   ['eviction-without-floor', /^staleness: a stale read$/, 'evicting replicas'],
   ['surplus-kept', /^exact-replicas: a surplus copy$/],
   ['partial-write-failed', /^one-outcome: answered as failed/],
-  ['acknowledged-before-durable', /^acknowledged-writes: lost$|^register: not linearizable/],
+  ['acknowledged-before-durable', /^register: not read your writes/],
 ];
 
 for (const [name, report, hunt, seeds = 10] of quick) {

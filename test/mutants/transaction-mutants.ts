@@ -157,8 +157,6 @@ export const LOCK_SHORTCUT_MUTANTS: readonly Mutant[] = [
     find: 'comparedAt - lockLifeTicks',
     replace: 'now',
     breaks: 'the tombstone of a lock is purged before every replica has it',
-    escapes:
-      'the swarm purged-locks does not pass, but is only undecided: register cannot fail a key that had a ttl',
   },
   {
     name: 'retaken-lock-purged',

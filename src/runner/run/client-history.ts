@@ -87,34 +87,31 @@ export class ClientHistory {
     return this.#traceEvents.flatMap((event) => (event.kind === 'requested' ? [event.operation] : []));
   }
 
-  /** Returns a copy in which some events are replaced. */
-  withEvents(replacements: ReadonlyMap<RareEvent, RareEvent>): ClientHistory {
+  /** The trace events that the history is made of. */
+  get events(): readonly RareEvent[] {
+    return this.#traceEvents;
+  }
+
+  /** Returns a history of the same kind that is made of these events. */
+  withOnly(events: readonly RareEvent[]): ClientHistory {
     const copy = new ClientHistory(this.#model);
     copy.trustsMissing = this.trustsMissing;
-    for (const event of this.#traceEvents) copy.add(replacements.get(event) ?? event);
+    for (const event of events) copy.add(event);
     return copy;
+  }
+
+  /** Returns a copy in which some events are replaced. */
+  withEvents(replacements: ReadonlyMap<RareEvent, RareEvent>): ClientHistory {
+    return this.withOnly(this.#traceEvents.map((event) => replacements.get(event) ?? event));
   }
 
   /** Returns a copy that contains only the operations matching `predicate`. */
   filter(predicate: (operation: Operation, request: number) => boolean): ClientHistory {
-    const filtered = new ClientHistory(this.#model);
-    filtered.trustsMissing = this.trustsMissing;
-    for (const event of this.#traceEvents)
-      if (event.kind !== 'requested' || predicate(event.operation, event.request)) filtered.add(event);
-    return filtered;
-  }
-
-  /**
-   * Returns the history without the keys that were ever written with a TTL, since no register model supports
-   * expiry. Returns `this` if there are no such keys.
-   */
-  withoutExpiringKeys(): ClientHistory {
-    const expiringKeys = new Set(
-      this.operations().flatMap((operation) =>
-        'ttl' in operation && operation.ttl !== undefined ? [operation.key] : [],
+    return this.withOnly(
+      this.#traceEvents.filter(
+        (event) => event.kind !== 'requested' || predicate(event.operation, event.request),
       ),
     );
-    return expiringKeys.size === 0 ? this : this.filter(({ key }) => !expiringKeys.has(key));
   }
 
   /** Returns the history with each client's processes merged into one, for checking session guarantees. */

@@ -15,10 +15,12 @@ import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
 import type { HistoryWitness, Verdict } from '../../check/verdict.ts';
 import { broken, mergeVerdicts, undecided, vacuous } from '../../check/verdict.ts';
 import { allowsLoss } from '../../sim/scenario/promises.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { FIRST_PROBE_ID } from '../../sim/scenario/workload.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
+import { allowExpiry, hasTtl, hasWrongClocks, isExpiry } from './allow-expiry.ts';
 import type { CheckerInput } from './checker-input.ts';
-import { ClientHistory, chooseHistoryModel } from './client-history.ts';
+import type { ClientHistory } from './client-history.ts';
 
 /**
  * The models that each consistency level guarantees for a key, as long as membership is stable and a majority
@@ -34,6 +36,13 @@ const GUARANTEES: Readonly<Record<Level, readonly SingleModel[]>> = {
   cas: ['linearizable'],
 };
 
+interface RegisterInput extends CheckerInput {
+  /** Whether the scenario's faults or settings may void what the levels promise. */
+  readonly isPromiseVoid: boolean;
+}
+
+const VOID_PROMISE = 'the faults or settings void what the levels promise';
+
 /** The search budget for one model: about a second and 64 MiB. Small, as a sweep checks thousands of runs. */
 const RUN_BUDGET: Budget = { steps: 20_000_000, words: 1 << 24 };
 /** The budget for finding the strongest model that still holds after a failure. */
@@ -44,14 +53,20 @@ const STRONGEST_MODEL_BUDGET: Budget = { steps: 2_000_000, words: 1 << 22 };
  * linearizability, and `promised` to whatever the operations' consistency levels guarantee.
  * @param eventsWithPages for each key, its operations together with the pages of listings that count as its reads
  */
-export function checkRegister(run: CheckerInput, eventsWithPages: Iterable<readonly RareEvent[]>): Judgement {
+export function checkRegister(
+  run: RegisterInput,
+  eventsWithPages: Iterable<readonly RareEvent[]>,
+): Judgement {
+  if (run.isImplied && run.wanted === 'promised' && run.isPromiseVoid)
+    return { verdict: vacuous(VOID_PROMISE), seen: VOID_PROMISE };
   const judgement = checkHistory(run);
   // `convergent` judges only the final reads.
   if (judgement.verdict.kind === 'broken' || run.wanted === 'convergent') return judgement;
   let doubt: Judgement | undefined;
   for (const events of eventsWithPages) {
-    const clients = new ClientHistory(chooseHistoryModel(run.scenario));
-    for (const event of events) clients.add(event);
+    const clients = run.clients.withOnly(events);
+    // A listing does not store an expiry, so a node whose clock is behind may show the value again.
+    if (hasWrongClocks(run.scenario) && clients.operations().some(hasTtl)) continue;
     const { verdict } = checkHistory({ ...run, clients });
     const withPages = { verdict, seen: 'with listed keys and values counted as reads' };
     if (verdict.kind === 'broken') return withPages;
@@ -60,9 +75,9 @@ export function checkRegister(run: CheckerInput, eventsWithPages: Iterable<reado
   return judgement.verdict.kind === 'undecided' ? judgement : (doubt ?? judgement);
 }
 
-function checkHistory(run: CheckerInput): Judgement {
+function checkHistory(run: RegisterInput): Judgement {
   if (run.wanted === 'promised') return checkByLevels(run);
-  if (run.isImplied) return checkAllowingExpiry(run, withoutUnsettledReads(run), ['linearizable']);
+  if (run.isImplied) return checkModels(run, withoutUnsettledReads(run), ['linearizable']);
   const models = parseModels(run.wanted);
   if (models === undefined) return { verdict: undecided(`no model is called ${run.wanted}`), seen: '' };
   // `convergent` takes the last read of each client for final, but those of bursts and probes are never repeated.
@@ -70,7 +85,7 @@ function checkHistory(run: CheckerInput): Judgement {
     run.wanted === 'convergent'
       ? run.clients.filter(({ kind }, request) => kind !== 'read' || request < FIRST_PROBE_ID)
       : run.clients;
-  return checkAllowingExpiry(run, history, models);
+  return checkModels(run, history, models);
 }
 
 /**
@@ -93,7 +108,7 @@ function withoutUnsettledReads({ clients, trace, scenario }: CheckerInput): Clie
 }
 
 /** Checks each key against the guarantee of the weakest consistency level that was used on it. */
-function checkByLevels(run: CheckerInput): Judgement {
+function checkByLevels(run: RegisterInput): Judgement {
   const { clients, scenario } = run;
   const defaultLevel = scenario.settings.level ?? 'quorum';
   // Reads at level `one` guarantee nothing, and do not affect other operations.
@@ -105,7 +120,7 @@ function checkByLevels(run: CheckerInput): Judgement {
     const historyOfLevel = relevantHistory.filter(({ key }) => levelByKey.get(key) === level);
     return historyOfLevel.operations().length === 0
       ? []
-      : [checkAllowingExpiry(run, historyOfLevel, GUARANTEES[level])];
+      : [checkModels(run, historyOfLevel, GUARANTEES[level])];
   });
   const keys = new Set(clients.operations().map(({ key }) => key));
   const unguaranteedKeyCount = [...keys].filter((key) => (levelByKey.get(key) ?? 'one') === 'one').length;
@@ -134,24 +149,9 @@ function mergeJudgements(judgements: readonly Judgement[], unguaranteedKeyCount:
   };
 }
 
-/** Like `checkModels`, but undecided if all violations are on keys that were written with a TTL. */
-function checkAllowingExpiry(
-  run: CheckerInput,
-  clientHistory: ClientHistory,
-  models: readonly SingleModel[],
-): Judgement {
-  const judgement = checkModels(run, clientHistory, models);
-  if (judgement.verdict.kind !== 'broken') return judgement;
-  const withoutExpiring = clientHistory.withoutExpiringKeys();
-  if (withoutExpiring === clientHistory) return judgement;
-  const withoutExpiringJudgement = checkModels(run, withoutExpiring, models);
-  if (withoutExpiringJudgement.verdict.kind === 'broken') return withoutExpiringJudgement;
-  return { verdict: undecided('values with a ttl expired, which no model supports'), seen: judgement.seen };
-}
-
 /** Checks `clientHistory`, which is a part of the run's history, against each of the models. */
 function checkModels(
-  { wanted, trace }: CheckerInput,
+  { wanted, trace, scenario, isPromiseVoid }: RegisterInput,
   clientHistory: ClientHistory,
   models: readonly SingleModel[],
 ): Judgement {
@@ -161,24 +161,36 @@ function checkModels(
     return { verdict: vacuous('no operation was answered with ok'), seen: '' };
   if (history.verb.every((code, id) => isBlindWrite(code) || history.outcome[id] !== outcomeCode.ok))
     return { verdict: vacuous('no read was answered with ok'), seen: '' };
-  const sessions = clientHistory.buildClientSessions();
-  const verdict = mergeVerdicts(
-    models.map((model) =>
-      toTraceVerdict(checkModel(history, model, { budget: RUN_BUDGET, sessions }), clientHistory, model),
-    ),
-  );
+  const verdict = mergeVerdicts(models.map((model) => checkAllowingExpiry(clientHistory, model, scenario)));
   const operations = formatCount(history.size, 'operation');
   if (verdict.kind !== 'broken') return { verdict, seen: `${operations}, ${models.join(' and ')}` };
-  // Removing a member changes the replicas of keys, which is outside what `GUARANTEES` assumes.
-  if (wanted === 'promised' && trace.faultAndMemberEvents.some(({ event }) => isRemoval(event)))
+  // Without an agreed ring, or with lost data, removing a member can leave a key without its newest version.
+  const hasRemoval = trace.faultAndMemberEvents.some(({ event }) => isRemoval(event));
+  if (wanted === 'promised' && hasRemoval && isPromiseVoid)
     return {
       verdict: undecided('levels guarantee nothing once members are removed, and some were'),
       seen: operations,
     };
-  return {
-    verdict,
-    seen: `${operations}, ${formatStrongestModel(clientHistory) ?? `not ${models.join(' and ')}`}`,
+  const strongest = clientHistory.operations().some(hasTtl) ? undefined : formatStrongestModel(clientHistory);
+  return { verdict, seen: `${operations}, ${strongest ?? `not ${models.join(' and ')}`}` };
+}
+
+/** First checks the history as it is, which is much faster. */
+function checkAllowingExpiry(
+  clientHistory: ClientHistory,
+  model: SingleModel,
+  scenario: Scenario,
+): Verdict<TraceWitness> {
+  const check = (clients: ClientHistory): Verdict<TraceWitness> => {
+    const options = { budget: RUN_BUDGET, sessions: clients.buildClientSessions() };
+    return toTraceVerdict(checkModel(clients.history(), model, options), clients, model);
   };
+  const strict = check(clientHistory);
+  if (strict.kind !== 'broken' || !clientHistory.operations().some(hasTtl)) return strict;
+  const verdict = check(allowExpiry(clientHistory, model, scenario));
+  if (verdict.kind === 'broken')
+    return broken({ ...verdict.witness, events: verdict.witness.events.filter((event) => !isExpiry(event)) });
+  return model === 'convergent' ? undecided('convergent cannot judge values with a ttl') : verdict;
 }
 
 function isRemoval(event: RareEvent): boolean {

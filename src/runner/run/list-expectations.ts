@@ -28,8 +28,10 @@ export function listExpectations(scenario: Scenario, trace: TraceIndex): readonl
   // `end`, or a fault that never ends, rules out the final reads. The reads of the load are then the only evidence.
   const hasEvidence = (checker: CheckerName): boolean =>
     trace.recoveryEnded !== undefined || (checker === 'register' && scenario.workload?.reads.numerator !== 0);
+  const applies = (checker: CheckerName): boolean =>
+    scenario.protocol === undefined ? trace.requests.size > 0 : hasEvidence(checker);
   const expectations = listPromises(scenario).filter(
-    ({ checker, isImplied }) => !isImplied || hasEvidence(checker),
+    ({ checker, isImplied }) => !isImplied || applies(checker),
   );
   const checked = expectations.filter(({ wanted }) => wanted !== UNCHECKED);
   const hasIdleWorkload =

@@ -31,6 +31,8 @@ function listImplied(scenario: Scenario): readonly Expectation[] {
   const { workload, recoveryTicks } = scenario;
   const toPromise = (checker: CheckerName): Expectation => ({ checker, wanted: 'holds' });
   const ofRecovery = recoveryTicks === undefined ? [] : RECOVERY_CHECKERS.map(toPromise);
+  if (scenario.protocol === undefined && !allowsLoss(scenario) && !isAtomicKind(workload?.kind))
+    return [...ofRecovery, { checker: 'register', wanted: 'promised', isImplied: true }];
   if (workload?.target === undefined || expectsLoss(scenario)) return ofRecovery;
   const implied: Expectation[] = [...ofRecovery];
   // A stated `linearizable` judges the final reads itself.

@@ -22,6 +22,7 @@ export function checkerTable(): string {
         .join(', '),
       [
         REQUIRED_STORE_CHECKERS.includes(checker) ? 'on by default' : '',
+        checker === 'register' ? '`promised` by default' : '',
         PROTOCOL_CHECKERS.includes(checker) ? 'also for custom protocols' : '',
       ]
         .filter((when) => when !== '')

@@ -1,7 +1,6 @@
 import test from 'ava';
 import { key as keyNamed } from '../../../src/base/model/ids.ts';
 import type { ExpectedAnswer, Level } from '../../../src/base/model/operation.ts';
-import { ticks } from '../../../src/base/model/time.ts';
 import { identifyRow } from '../../../src/runner/explain/identity/failures.ts';
 import { Judge, type JudgedRun, judge } from '../../../src/runner/run/judge.ts';
 import type { Expectation } from '../../../src/sim/scenario/expectation.ts';
@@ -33,12 +32,12 @@ function run(expectations: readonly Expectation[], events: readonly RareEvent[])
 test('the required checkers run once, whether a scenario names them or not', (t) => {
   t.deepEqual(
     run([], KEPT_WRITE).rows.map(({ checker }) => checker),
-    ALWAYS,
+    [...ALWAYS, 'register'],
   );
   const claimed = run(expectToHold('unique-versions', 'convergence'), KEPT_WRITE).rows;
   t.deepEqual(
     claimed.map(({ checker }) => checker),
-    ['unique-versions', 'convergence', 'one-outcome', 'no-fabricated-value', 'quorum-arithmetic'],
+    ['unique-versions', 'convergence', 'one-outcome', 'no-fabricated-value', 'quorum-arithmetic', 'register'],
   );
 });
 
@@ -145,16 +144,6 @@ test('each key is checked by the weakest level of its operations', (t) => {
       seen: '2 operations, linearizable; 1 key without a guarantee',
     },
   );
-});
-
-test('a model is undecided if a value may have expired', (t) => {
-  const expiring = STALE_READ.map((event) =>
-    event.kind === 'requested' && event.operation.kind === 'put'
-      ? { ...event, operation: { ...event.operation, ttl: ticks(9) } }
-      : event,
-  );
-  const [row] = run([{ checker: 'register', wanted: 'linearizable' }], expiring).rows;
-  t.like(row, { verdict: 'undecided', seen: 'values with a ttl expired, which no model supports' });
 });
 
 test('a register without a successful operation is undecided', (t) => {

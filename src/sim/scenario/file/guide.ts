@@ -30,6 +30,7 @@ export function formatGuide(): readonly string[] {
     [
       `Every run is checked by ${REQUIRED_STORE_CHECKERS.join(', ')}, even if the file does not list them,`,
       'because the protocol depends on them. To expect one of them to fail, list it as broken.',
+      'The built-in store also gets register: promised, unless faults or settings void that promise.',
     ].join(' '),
     '',
     'A whole file:',
