@@ -8,7 +8,7 @@ export interface WatchersWorld {
   readonly now: number;
   /** Returns the hosts that have started and have not crashed. */
   listRunningHosts(): readonly number[];
-  /** Whether the watch's host has neither crashed nor restarted since the watch was opened. */
+  /** Whether the watch's host has neither refused it, nor crashed or restarted since it was opened. */
   isWatchOpen(watchId: number): boolean;
   openWatch(host: number, watchId: number, request: WatchRequest): void;
   /** Allows the node to send this many more events (flow control). */

@@ -82,6 +82,10 @@ export class StoreEffects implements Effects {
     this.#requests.replyKeys(this.#host, request, page, records);
   }
 
+  refuseWatch(watch: RequestId): void {
+    this.#requests.refuseWatch(watch);
+  }
+
   deliver(watch: RequestId, event: WatchEvent): void {
     this.#requests.deliver(this.#host, watch, event);
   }

@@ -48,7 +48,10 @@ export class StoreNode implements ServingNode {
   }
 
   request(request: ClientInput, now: Tick): void {
-    if (this.gatedNode === undefined) refuseRequest(request, this.#effects);
+    // The server refuses a watch until its node is ready.
+    if (request.kind === 'watched' && this.store?.isForming !== false)
+      this.#effects.refuseWatch(request.watch);
+    else if (this.gatedNode === undefined) refuseRequest(request, this.#effects);
     else this.gatedNode.step({ now, ...request }, this.#effects);
   }
 
