@@ -31,9 +31,13 @@ export class LogReader {
     this.isTorn = result.value;
   }
 
+  /** Reports the entries before `index` as lost, unless they have been read. */
+  skipTo(index: number): void {
+    for (; this.nextIndex < index; this.nextIndex += 1) this.#recovered.addLost();
+  }
+
   #addBatch({ firstIndex, entries }: Batch, endIndex: number): void {
-    // A gap before this batch means that entries were lost.
-    for (; this.nextIndex < Math.min(firstIndex, endIndex); this.nextIndex += 1) this.#recovered.addLost();
+    this.skipTo(Math.min(firstIndex, endIndex));
     const newEntries = entries.slice(this.nextIndex - firstIndex, Math.max(0, endIndex - firstIndex));
     for (const entry of newEntries) this.#recovered.add(entry);
     this.nextIndex += newEntries.length;
