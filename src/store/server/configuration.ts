@@ -70,10 +70,10 @@ export function toKebabCase(name: string): string {
 
 /**
  * Returns how many nodes a new cluster waits for. An empty node cannot know whether it is new or has lost its
- * folder, so by default it does not serve alone if its settings tell of other nodes.
+ * folder, so by default it waits for all of `--join`: any one of them may still belong to the old cluster.
  */
 export function countExpectedNodes({ expectNodes, replicas = 1, join, scan }: Configuration): number {
-  return expectNodes ?? majorityOf(Math.max(replicas, new Set(join).size, scan === undefined ? 1 : 2));
+  return expectNodes ?? Math.max(new Set(join).size, majorityOf(replicas), scan === undefined ? 1 : 2);
 }
 
 /** Throws `ServeError` if other machines would have access without a token. */

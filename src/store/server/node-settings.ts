@@ -54,7 +54,7 @@ export const NODE_SETTINGS = {
   /** `countExpectedNodes` has the default. */
   expectNodes: {
     type: integerType(1, 10_000),
-    defaultText: 'a majority of --replicas or --join; 2 with --scan',
+    defaultText: 'all of --join; a majority of --replicas; 2 with --scan',
     help: 'nodes that a new cluster waits for before it serves',
     scope: 'serve',
   },

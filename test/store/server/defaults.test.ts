@@ -21,12 +21,13 @@ test('serve has a data folder unless it is told to use memory', (t) => {
   t.is(readServeSettings({ storage: 'memory' }, {}).data, undefined);
 });
 
-test('a new cluster waits for a majority of the nodes that its flags tell of', (t) => {
+test('a new cluster waits for all of --join, and for a majority of --replicas', (t) => {
   for (const [flags, count] of [
     [{}, 1],
     [{ replicas: '1', join: 'a:1' }, 1],
     [{ replicas: '3' }, 2],
-    [{ replicas: '3', join: 'a:1,b:1,c:1,d:1,e:1' }, 3],
+    [{ replicas: '3', join: 'a:1,b:1,c:1,d:1,e:1' }, 5],
+    [{ join: 'a:1,b:1,c:1,a:1' }, 3],
     [{ replicas: '7', join: 'a:1,b:1' }, 4],
     [{ scan: '127.0.0.1:5001-5010' }, 2],
     [{ replicas: '3', expectNodes: '1' }, 1],
