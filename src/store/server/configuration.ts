@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { majorityOf } from '../../base/lib/numbers.ts';
 import { findSimilarName } from '../../base/lib/similar-name.ts';
+import type { DurableState } from '../node/durability/durable-state.ts';
 import { NODE_SETTINGS, type NodeSetting } from './node-settings.ts';
 import { ServeError } from './serve-error.ts';
 
@@ -82,5 +83,19 @@ export function checkAccessSettings(configuration: Configuration, isLoopback: bo
   if (isLoopback || (token ?? tokenFile) !== undefined || insecure) return;
   throw new ServeError(
     `other machines can reach ${listen}: give a --token for clients and nodes, or --insecure to allow access without one`,
+  );
+}
+
+/**
+ * Throws `ServeError` if a node that has evicted keys starts without a capacity. It cannot drop its `EvictionFloor`,
+ * which hides the outdated values of other replicas, and only a cache limits the tombstones that floors cause.
+ */
+export function checkCapacitySetting(
+  { capacity, data }: Configuration,
+  { evictionFloor }: DurableState,
+): void {
+  if (capacity !== undefined || evictionFloor === undefined) return;
+  throw new ServeError(
+    `${data} belongs to a cache, which has evicted keys: give --capacity again. To keep its keys without a capacity, back them up with \`snapshot\`, and restore them into a new cluster`,
   );
 }

@@ -50,6 +50,16 @@ test.serial('a node with a capacity cannot join a cluster that is meant to keep 
   t.deepEqual(node.mesh.connected(), []);
 });
 
+test.serial('a node that has evicted keys starts only with a capacity', async (t) => {
+  const data = temporaryFolder(t);
+  const cache = await openLoneServer(t, { data, capacity: '1' });
+  await until('the node', async () => cache.node.unreadyReason === undefined || undefined);
+  for (const key of ['a', 'b', 'c']) await send('PUT', `http://${cache.address}/kv/${key}`, '{"value":1}');
+  await cache.close();
+  await t.throwsAsync(openLoneServer(t, { data }), { message: /belongs to a cache.*give --capacity again/ });
+  await t.notThrowsAsync(openLoneServer(t, { data, capacity: '9' }));
+});
+
 test('scanning nodes elect a founder only if they were told how many they are', (t) => {
   const isDue = (isExpectNodesDefault: boolean) => {
     const start = { id: nodeId(1), address: 'b:1', cluster: '', replicas: 3, join: [], joinOnly: false };
