@@ -1,7 +1,7 @@
 /** Builds the Jepsen-style history of a run: the operations as clients saw them, for the checkers. */
 
 import { assert, must } from '../../base/lib/assert.ts';
-import type { Operation, OperationResult } from '../../base/model/operation.ts';
+import type { Operation, OperationResult, Token } from '../../base/model/operation.ts';
 import type { EventType, HistoryEvent, ProcessName } from '../../check/history/event.ts';
 import type { History, Operation as HistoryOperation } from '../../check/history/history.ts';
 import { HistoryBuilder } from '../../check/history/history-builder.ts';
@@ -59,6 +59,7 @@ export class ClientHistory {
   readonly #model: HistoryModel;
   readonly #builder = new HistoryBuilder();
   readonly #pendingCalls = new Map<number, PendingCall>();
+  readonly #firstTokens = new Map<string, Token>();
   /** How many processes each client has used. A client that is still on its first process has no entry. */
   readonly #processCounts = new Map<number, number>();
   /** For each history event, the trace event that it came from. */
@@ -138,8 +139,7 @@ export class ClientHistory {
     switch (event.kind) {
       case 'requested': {
         const { request, operation, client, tick } = event;
-        // The repetition of an acknowledged write is no operation of its own: it must have no effect.
-        if (operation.token?.repeated === true) return undefined;
+        if (this.#isFurtherAttempt(operation)) return undefined;
         // The models of registers have no deletions, so only final reads judge these keys.
         if (client !== undefined && DELETED_KEY.test(operation.key)) return undefined;
         const process = client === undefined ? `r${request}` : this.#formatProcess(client);
@@ -155,6 +155,18 @@ export class ClientHistory {
       default:
         return undefined;
     }
+  }
+
+  /**
+   * A write is one operation, which lasts from the first of its attempts to arrive until the reply to that. So neither
+   * the repetition of an acknowledged write counts, nor an attempt that a retry has overtaken.
+   */
+  #isFurtherAttempt({ token }: Operation): boolean {
+    if (token === undefined) return false;
+    const first = this.#firstTokens.get(token.id);
+    if (first === undefined) this.#firstTokens.set(token.id, token);
+    // If neither is marked as repeated, the client has sent the write anew after a definite failure.
+    return first !== undefined && (first.repeated || token.repeated);
   }
 
   #complete(request: number, tick: number, outcome: OperationResult): HistoryEvent | undefined {

@@ -40,7 +40,10 @@ export const CHECKER_MEANINGS = {
   'minimal-movement': 'when members change, only records whose replicas change are moved',
   expiry:
     'no live replica and no watcher is left with a value whose time to live has passed; needs clocks that agree. With the setting maxClockSkewTicks, no value expires early either, and only most clocks must be right',
-  idempotency: 'a write that is repeated under its idempotency key is neither applied again nor refused',
+  idempotency:
+    'a write that is repeated under its idempotency key is neither applied again nor refused, and no attempt is applied after a refusal',
+  'memory-limit':
+    'with the setting maxMemoryBytes, the data of a node never passes that limit by more than its reserve',
   'complete-listings':
     'a page of keys is in order, and has every key of its range that was written and not deleted',
   watches:

@@ -23,9 +23,16 @@ export interface StoreRequest extends RequestEvents {
   readonly decided: Decision[];
 }
 
+export function isRetry({ requested }: StoreRequest): boolean {
+  return requested[0]?.event.operation.token?.repeated === true;
+}
+
 export class StoreTrace extends TraceIndex {
   declare readonly requests: Map<RequestId, StoreRequest>;
-  /** Requests that repeat an acknowledged write under its idempotency key. They are not in `requests`. */
+  /**
+   * Requests that repeat an acknowledged write under its idempotency key, and first attempts that arrive after their
+   * retry, which is then the `original`. They are not in `requests`.
+   */
   readonly repeats = new Map<RequestId, StoreRequest & { readonly original: StoreRequest }>();
   readonly #requestsByToken = new Map<string, StoreRequest>();
   readonly finalStates: FinalState[] = [];
@@ -48,7 +55,7 @@ export class StoreTrace extends TraceIndex {
 
   #addToken(id: RequestId, token: string): void {
     const original = this.#requestsByToken.get(token);
-    if (original?.replied[0]?.event.outcome.kind === 'ok')
+    if (original !== undefined && (isRetry(original) || original.replied[0]?.event.outcome.kind === 'ok'))
       this.repeats.set(id, { ...this.createRequest(id), original });
     else this.#requestsByToken.set(token, this.#getRequest(id));
   }

@@ -14,7 +14,8 @@ export function meetsLevelConditions(scenario: Scenario): boolean {
   const hasStaleCache = canServe(cacheCoherence, 'quorum') && !canServe(cacheCoherence, 'linearizable');
   const hasWrongLeases = cacheCoherence === 'lease' && acts.some(({ kind }) => kind === 'set-clock');
   // A write that is repeated after the purge of its key's tombstone is applied again.
-  const mayForget = workload?.repeats !== undefined && hintLifeTicks > 0 && hintLifeTicks < endTick;
+  const mayForget =
+    (workload?.repeats ?? workload?.overtaken) !== undefined && hintLifeTicks > 0 && hintLifeTicks < endTick;
   const mayLoseData = hasCapacity(settings) || mayForget || acts.some(destroysData);
   return (
     profile !== 'classic' && agreedRing && isOneCluster && !hasStaleCache && !hasWrongLeases && !mayLoseData

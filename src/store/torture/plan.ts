@@ -128,8 +128,16 @@ function planHosts(
 
 /** Adapts the workload to real clients. One tick is one millisecond, so the two compare directly. */
 function adaptWorkload(plan: WorkloadPlan, { settings }: Scenario, workloadMs: number): WorkloadPlan {
-  // Torture runs support neither listings nor watches.
-  const { clients, loop, level = settings.level, lists: _lists, watch: _watch, ...rest } = plan;
+  // Torture runs support no listings, watches or overtaken attempts.
+  const {
+    clients,
+    loop,
+    level = settings.level,
+    lists: _lists,
+    watch: _watch,
+    overtaken: _overtaken,
+    ...rest
+  } = plan;
   const isAtomic = isAtomicKind(plan.kind);
   const minThinkMs = Math.max(MIN_THINK_MS, Math.ceil((clients * workloadMs) / MAX_OPERATIONS));
   return {

@@ -88,7 +88,7 @@ function rejectStoreFields(file: ScenarioFile, reportError: ReportError): void {
   if (file.checkState) reject(['checkState']);
   for (const field of ['replicas', 'tokens', 'consistency'] as const)
     if (cluster[field] !== undefined) reject(['cluster', field]);
-  for (const field of ['lists', 'watch'] as const)
+  for (const field of ['lists', 'watch', 'overtaken'] as const)
     if (workload?.[field] !== undefined && !(field === 'watch' && file.services)) reject(['workload', field]);
   const atomic = findAtomicWorkload(workload?.kind);
   if (workload && atomic && file.services === undefined)

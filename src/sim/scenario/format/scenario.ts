@@ -194,6 +194,7 @@ function toWorkloadSection(plan: WorkloadPlan): Fields {
     batch,
     lists: lists === undefined ? undefined : formatRatio(lists),
     repeats: plan.repeats === undefined ? undefined : formatRatio(plan.repeats),
+    overtaken: plan.overtaken && formatRatio(plan.overtaken),
     ...(loop.kind === 'closed' ? { think: loop.thinkTicks } : { every: loop.everyTicks }),
     timeout: plan.timeoutTicks,
     retries,
