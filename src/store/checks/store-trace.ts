@@ -40,6 +40,7 @@ export class StoreTrace extends TraceIndex {
   readonly transfers: IndexedNote<'records-sent'>[] = [];
   readonly expiredRecords: IndexedNote<'record-expired'>[] = [];
   readonly purgedTombstones: IndexedNote<'tombstone-purged'>[] = [];
+  readonly memoryPeaks: IndexedNote<'memory-peaked'>[] = [];
   /** Each node's adoption of each epoch, a numbered configuration of the ring. */
   readonly adoptedEpochs: IndexedNote<'epoch-adopted'>[] = [];
   /** How often a node has recovered from a damaged or outdated disk. */
@@ -86,6 +87,9 @@ export class StoreTrace extends TraceIndex {
         return;
       case 'tombstone-purged':
         this.purgedTombstones.push({ position, event, note });
+        return;
+      case 'memory-peaked':
+        this.memoryPeaks.push({ position, event, note });
         return;
       case 'epoch-adopted':
         this.adoptedEpochs.push({ position, event, note });

@@ -226,6 +226,7 @@ const FIELDS = {
     TEBIBYTE,
     'maximum size of the keys and values of a replica, in bytes; 0: no limit',
   ),
+  maxMemoryBytes: count(1, MAX_INT32, 'memory limit for the data of a node, as --max-memory'),
   prefetchDepth: count(1, 64, 'number of keys to prefetch after a read'),
 
   // Durability of acknowledged writes.
@@ -237,10 +238,7 @@ const FIELDS = {
   intentsOnReads: onOff('a transaction also holds the keys that it only reads or checks'),
   finishPrimaryLast: onOff('the decision of a transaction is kept until all its keys have their values'),
 } satisfies Readonly<
-  Record<
-    Exclude<keyof Settings, 'cellPrefix' | 'maxMemoryBytes'> | 'bootLikeServer' | 'runLikeServer',
-    unknown
-  >
+  Record<Exclude<keyof Settings, 'cellPrefix'> | 'bootLikeServer' | 'runLikeServer', unknown>
 >;
 
 export const SETTING_NAMES: readonly string[] = Object.keys(FIELDS);

@@ -14,6 +14,7 @@ import type { World } from '../../sim/world/world.ts';
 import { GatedNode } from '../node/identity/gated-node.ts';
 import { type LogEntry, lostEntry, type RecoveredLog } from '../node/log-entry.ts';
 import type { Seat } from '../node/membership/seat.ts';
+import type { MemoryState } from '../node/memory-policy.ts';
 import type { NodeOptions } from '../node/node-options.ts';
 import type { Owner } from '../node/ownership/epoch.ts';
 import type { RingAction } from '../node/ownership/ring-action.ts';
@@ -26,6 +27,7 @@ import { DuplicateArbiter, type StoreProcess } from './duplicate-arbiter.ts';
 import { DuplicateAwareEffects, DuplicateAwareNode } from './duplicate-aware-node.ts';
 import { RingOperator } from './ring-operator.ts';
 import { type Machine, ServerProcess } from './server-process.ts';
+import { SimulatedMemoryLimit } from './simulated-memory-limit.ts';
 import { type NotedEpochs, StoreEffects } from './store-effects.ts';
 import { StoreNode } from './store-node.ts';
 
@@ -78,6 +80,19 @@ export class StoreHosting implements Hosting<StoreNode> {
   }
 
   boot(host: StoreHost, recovered: Recovery, now: Tick): StoreNode {
+    const node = this.#createNode(host, recovered, now);
+    if (this.#settings.maxMemoryBytes !== undefined)
+      node.memoryLimit = new SimulatedMemoryLimit(host.nodeId, (peer) => this.#getMemoryState(peer));
+    return node;
+  }
+
+  /** A real node forgets the state of a peer that is gone. */
+  #getMemoryState(peer: NodeId): MemoryState {
+    const host = this.#world.hosts.find(({ nodeId, state }) => nodeId === peer && state !== 'crashed');
+    return host?.node?.store?.memory.state ?? 'free';
+  }
+
+  #createNode(host: StoreHost, recovered: Recovery, now: Tick): StoreNode {
     const { nodeId, incarnation, cluster } = host;
     // A process that runs on a copy of another node's disk claims that node's ID.
     const claimedId = host.copyOf ?? nodeId;

@@ -9,6 +9,7 @@ import type { Epoch } from '../node/ownership/epoch.ts';
 import type { RingAction } from '../node/ownership/ring-action.ts';
 import type { RingChangeRequest } from '../node/ownership/ring-change-request.ts';
 import { TIMERS } from '../node/timer.ts';
+import type { SimulatedMemoryLimit } from './simulated-memory-limit.ts';
 import type { StoreEffects } from './store-effects.ts';
 
 /** Adapts a node of the built-in store (`store/node`) to the simulator, passing it each input and the effects. */
@@ -18,6 +19,7 @@ export class StoreNode implements ServingNode {
   readonly #effects: StoreEffects;
   /** Hook of `RingOperator`, which has no clock of its own. */
   onRingTimer: (now: Tick) => void = () => {};
+  memoryLimit: SimulatedMemoryLimit | undefined;
 
   constructor(gatedNode: GatedNode | undefined, effects: StoreEffects) {
     this.gatedNode = gatedNode;
@@ -38,21 +40,27 @@ export class StoreNode implements ServingNode {
     if (input.kind === 'started' && this.epoch !== undefined) this.#effects.noteRecoveredEpoch(this.epoch);
     this.gatedNode?.step(input, this.#effects);
     if (input.kind === 'elapsed' && input.timer === TIMERS.ring) this.onRingTimer(input.now);
+    if (this.store !== undefined) this.memoryLimit?.measure(this.store, this.#effects);
   }
 
   receive(from: NodeId, message: Message, now: Tick): void {
     const node = this.gatedNode?.node;
+    if (node === undefined)
+      return this.gatedNode?.step({ kind: 'received', now, from, message }, this.#effects);
+    const admitted = this.memoryLimit ? this.memoryLimit.filterMessage(node, from, message) : message;
     // Once the gate is open, call the node directly, which saves an input object for each packet.
-    if (node !== undefined) node.receive(from, message, now, this.#effects);
-    else this.gatedNode?.step({ kind: 'received', now, from, message }, this.#effects);
+    if (admitted !== undefined) node.receive(from, admitted, now, this.#effects);
   }
 
   request(request: ClientInput, now: Tick): void {
+    const { store, memoryLimit } = this;
     // The server refuses a watch until its node is ready.
-    if (request.kind === 'watched' && this.store?.isForming !== false)
-      this.#effects.refuseWatch(request.watch);
-    else if (this.gatedNode === undefined) refuseRequest(request, this.#effects);
-    else this.gatedNode.step({ now, ...request }, this.#effects);
+    if (request.kind === 'watched' && store?.isForming !== false)
+      return this.#effects.refuseWatch(request.watch);
+    if (this.gatedNode === undefined) return refuseRequest(request, this.#effects);
+    const admitted =
+      store && memoryLimit ? memoryLimit.filterRequest(store, request, this.#effects) : request;
+    if (admitted !== undefined) this.gatedNode.step({ now, ...admitted }, this.#effects);
   }
 
   /** Handles an operator's request to change the ring. */

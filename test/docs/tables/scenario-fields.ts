@@ -58,6 +58,7 @@ function formatDefaults(name: string): string {
     const defaults = {
       bootLikeServer: false,
       runLikeServer: false,
+      maxMemoryBytes: '',
       ...resolveSettings({ profile, settings: {} }),
     };
     const value: unknown = must(Reflect.get(defaults, name), `the default of ${name}`);
