@@ -1,4 +1,5 @@
 import { must } from '../../src/base/lib/assert.ts';
+import { MOVED_PUT_MUTANTS, RETRY_MUTANTS } from './attempt-mutants.ts';
 import { CACHE_MUTANTS } from './cache-mutants.ts';
 import { CLUSTER_ID_MUTANTS, CLUSTER_TIME_MUTANTS, FULL_STOP_MUTANTS } from './cluster-mutants.ts';
 import { CONSISTENCY_MUTANTS } from './consistency-mutants.ts';
@@ -13,6 +14,7 @@ import type { Hunt } from './hunts/hunt-plan.ts';
 import { INTERLEAVED_ROUNDS } from './hunts/interleaving-hunts.ts';
 import { COMPETING_BALLOTS, MIXED_LEVELS, PROMISES_OVER_CRASHES } from './hunts/level-hunts.ts';
 import { LOSSLESS_STABILIZATION, MANY_JOINS, MEMBER_CHURN } from './hunts/member-hunts.ts';
+import { EMPTIED_NODES } from './hunts/memory-hunts.ts';
 import {
   EXPIRY_WITH_SKEW,
   LATE_REPAIR_AFTER_PURGE,
@@ -26,6 +28,7 @@ import { CHANGING_RING, COMPETING_LEADERS, SUCCESSIVE_CHANGES } from './hunts/ri
 import { readHunt, readSwarmHunt } from './hunts/scenario-hunt.ts';
 import { LISTING_MUTANTS } from './listing-mutants.ts';
 import { MEMBERSHIP_MUTANTS } from './membership-mutants.ts';
+import { MEMORY_MUTANTS } from './memory-mutants.ts';
 import type { Mutant } from './mutant.ts';
 import { OWNERSHIP_MUTANTS } from './ownership-mutants.ts';
 import { CLOCK_MUTANTS, PURGE_MUTANTS, RETIREMENT_MUTANTS } from './purge-mutants.ts';
@@ -160,6 +163,12 @@ export const SUBJECTS: readonly Subject[] = [
       readHunt('locks under loss'),
       readSwarmHunt('purged-locks'),
     ],
+  },
+  { mutants: RETRY_MUTANTS, hunts: [readSwarmHunt('overtaken-attempts')] },
+  { mutants: MOVED_PUT_MUTANTS, hunts: [readSwarmHunt('puts-beside-first-ballots')] },
+  {
+    mutants: MEMORY_MUTANTS,
+    hunts: [readHunt('overwritten key'), readSwarmHunt('full-nodes'), EMPTIED_NODES],
   },
   { mutants: LISTING_MUTANTS, hunts: [readHunt('half stored writes'), readSwarmHunt('listings')] },
   { mutants: WATCH_MUTANTS, hunts: [readHunt('watchers')] },
