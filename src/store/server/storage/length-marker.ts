@@ -5,10 +5,11 @@ import { syncFolder } from './replace-file.ts';
 
 /**
  * An empty file such as `700.written`, which says that the log has had at least 700 entries. It shows the loss of the
- * last log files, which leaves no gap. It needs no space on a full disk, and cannot be torn.
+ * last log files, which leaves no gap. It cannot be torn.
  *
  * Invariant: it counts only durable entries. So it stays true after a crash at any point, and also while an earlier
- * release, which ignores it, extends or compacts the log.
+ * release, which ignores it, extends or compacts the log. If that release begins the log again, a node needlessly
+ * fetches its records once.
  */
 export class LengthMarker {
   readonly #folder: string;
