@@ -118,9 +118,11 @@ function checkByLevels(run: RegisterInput): Judgement {
   const levelByKey = findWeakestLevels(relevantHistory.operations(), defaultLevel);
   const judgements = LEVELS_WITH_GUARANTEE.flatMap((level) => {
     const historyOfLevel = relevantHistory.filter(({ key }) => levelByKey.get(key) === level);
-    return historyOfLevel.operations().length === 0
-      ? []
-      : [checkModels(run, historyOfLevel, GUARANTEES[level])];
+    if (historyOfLevel.operations().length === 0) return [];
+    const { verdict, seen } = checkModels(run, historyOfLevel, GUARANTEES[level]);
+    // The models of `quorum` cannot judge every workload, which is no fault of a scenario that has not named them.
+    const isExcused = run.isImplied && level === 'quorum' && verdict.kind === 'undecided';
+    return [{ verdict: isExcused ? vacuous(verdict.reason) : verdict, seen }];
   });
   const keys = new Set(clients.operations().map(({ key }) => key));
   const unguaranteedKeyCount = [...keys].filter((key) => (levelByKey.get(key) ?? 'one') === 'one').length;
