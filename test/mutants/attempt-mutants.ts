@@ -12,8 +12,8 @@ export const RETRY_MUTANTS: readonly Mutant[] = [
   {
     name: 'retry-mark-dropped',
     file: 'src/store/node/replication/lineage.ts',
-    find: 'entries.slice(0, dropCount).filter(isOvertakenEntry)',
-    replace: 'entries.slice(0, 0).filter(isOvertakenEntry)',
+    find: 'dropped.filter(isOvertakenEntry)',
+    replace: 'dropped.slice(0, 0).filter(isOvertakenEntry)',
     breaks: 'a lineage forgets a write that a retry has applied, so its first attempt applies it again',
   },
 ];

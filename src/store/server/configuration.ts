@@ -96,6 +96,6 @@ export function checkCapacitySetting(
 ): void {
   if (capacity !== undefined || evictionFloor === undefined) return;
   throw new ServeError(
-    `${data} belongs to a cache, which has evicted keys: give --capacity again. To keep its keys without a capacity, back them up with \`snapshot\`, and restore them into a new cluster`,
+    `${data} belongs to a cache, which has evicted keys: give --capacity again, to all nodes. To keep its keys without a capacity, back them up with \`snapshot\`, and restore them into a new cluster`,
   );
 }

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { getMemoryLimit } from '../../../src/store/server/memory-limit.ts';
+import { findContainerShare, getMemoryLimit } from '../../../src/store/server/memory-limit.ts';
 import { createRecordingLog } from './lone-server.ts';
 
 const MEGABYTE = 1024 * 1024;
@@ -15,4 +15,7 @@ test('the limit of a container lowers the default --max-memory, and not a stated
   t.is(getLimit(128), 24);
   t.is(getLimit(128, 40 * MEGABYTE), 40);
   t.true(getLimit(0) > 24);
+  t.is(findContainerShare(6), undefined);
+  t.true(getLimit(6 * 128) > 24);
+  t.is(findContainerShare(6), 24 * MEGABYTE);
 });
