@@ -48,6 +48,11 @@ export function findUnreadyReason(state: ReadinessState): string | undefined {
     return formatDataLoss(runtime.core.epoch?.owners.length === 1) + advice;
   if (runtime.core.isForming)
     return `it answers no reads and accepts no writes before the cluster has ${expectedNodes} nodes${failureSuffix}: start the others with --join, or give a single node --expect-nodes 1. If the cluster has existed before, start its nodes with their data folders`;
+  if (!runtime.core.isOwner && runtime.core.epoch?.number === 1)
+    return (
+      findWrongClock(runtime.core) ??
+      `it is waiting for a part of the ring, which a new cluster divides once the --expect-nodes of its first node have met: start the others with --join${advice}`
+    );
   if (!runtime.core.isOwner)
     return (
       findWrongClock(runtime.core) ??
@@ -68,6 +73,7 @@ interface ServingNode {
   readonly id: NodeId;
   readonly core: Node | undefined;
   readonly mesh: { connected(): readonly NodeId[] };
+  readonly replicationFactor: number | undefined;
   readonly isServing: boolean;
   readonly unreadyReason: string | undefined;
 }
@@ -77,10 +83,16 @@ interface ServingNode {
  * for the moment that they need to agree.
  */
 export function checkServing(node: ServingNode, expectedNodes: number): void {
-  const lacksNodes = node.core?.isForming === true && node.mesh.connected().length + 1 < expectedNodes;
-  if (node.isServing && !lacksNodes) return;
+  if (node.isServing && !lacksNodes(node, expectedNodes)) return;
   const detail = `nothing was changed, since node ${node.id} is not ready: ${node.unreadyReason}`;
   throw new DetailedProblem(503, 'Not ready', detail, { outcome: 'failed' });
+}
+
+function lacksNodes({ core, mesh, replicationFactor = 1 }: ServingNode, expectedNodes: number): boolean {
+  if (core?.epoch?.number !== 1 && core?.isForming !== true) return false;
+  const nodeCount = mesh.connected().length + 1;
+  // A node that joins does not know for how many the founder waits.
+  return (core.isForming && nodeCount < expectedNodes) || (!core.isOwner && nodeCount < replicationFactor);
 }
 
 /** Returns why the node's clock keeps it from serving, if it does. */

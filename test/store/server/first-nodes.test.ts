@@ -30,3 +30,15 @@ test('a new cluster accepts writes once it has the expected number of nodes, so 
   await waitForOwners(0, 2);
   t.is((await get(0, '/ready')).status, 200);
 });
+
+test('the second of three nodes refuses at once too, and says that a node is missing', async (t) => {
+  const { address, serve, get, sendTo } = await openManualCluster(t);
+  await serve(0, '--replicas', '3', '--expect-nodes', '3');
+  await serve(1, '--join', address(0));
+  await until(
+    'what it waits for',
+    async () => (await get(1, '/ready')).body.includes('--expect-nodes') || undefined,
+  );
+  const { status, body } = await sendTo(1, 'PUT', '/kv/early', '{"value":1}');
+  t.regex(`${status} ${body}`, /^503 .*start the others with --join.*"outcome":"failed"/);
+});
