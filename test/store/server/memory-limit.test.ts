@@ -197,3 +197,26 @@ test.serial(
     );
   },
 );
+
+test.serial(
+  'a retry that a full node refuses has the outcome unknown, since its first attempt may have happened',
+  async (t) => {
+    const { address } = await openLoneServer(t, { maxMemory: '1MB' });
+    await send('PUT', `http://${address}/kv/a`, JSON.stringify({ value: 'x'.repeat(1_000_000) }));
+    for (const path of ['kv/b?level=cas', 'txn/kv/b'])
+      for (const [repeated, outcome] of [
+        ['false', undefined],
+        ['true', 'unknown'],
+      ]) {
+        const headers = { 'idempotency-key': 'my-token', 'idempotency-repeated': repeated };
+        const { status, body } = await send('PUT', `http://${address}/${path}`, '{"value":1}', headers);
+        t.deepEqual([status, JSON.parse(body).outcome], [507, outcome]);
+      }
+  },
+);
+
+test.serial('a deletion by prefix refuses an Idempotency-Key, which would not protect it', async (t) => {
+  const { address } = await openLoneServer(t);
+  const headers = { 'idempotency-key': 'my-token' };
+  t.is((await send('DELETE', `http://${address}/kv?prefix=a`, undefined, headers)).status, 400);
+});

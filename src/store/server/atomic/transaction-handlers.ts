@@ -12,7 +12,7 @@ import { getReceiptCellName } from '../../node/transactions/receipts.ts';
 import { toStrongEtag } from '../rest/etag.ts';
 import { extractValue } from '../rest/kv-value.ts';
 import { parseKeyInPath, parseRepeatedHeader, QueryParameters } from '../rest/parameters.ts';
-import { badRequest, DetailedProblem, Problem } from '../rest/problem.ts';
+import { badRequest, DetailedProblem, Problem, tryWrite } from '../rest/problem.ts';
 import { type HttpReply, jsonReply } from '../rest/reply.ts';
 import { StoredJson } from '../rest/stored-json.ts';
 import { parseTransaction } from './bodies.ts';
@@ -35,7 +35,7 @@ async function commit(
   conflictStatus: 409 | 412,
 ) {
   const id = parameters.idempotencyToken?.id;
-  checkRoomForIntents(call, transaction, id);
+  tryWrite(parameters.idempotencyToken?.repeated === true, () => checkRoomForIntents(call, transaction, id));
   const attempt = parseRepeatedHeader(call.headers) === false ? 'first' : 'repeated';
   const result = await run(call, parameters, 'transact', {
     transaction,

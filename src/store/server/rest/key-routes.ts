@@ -14,7 +14,8 @@ import {
   queryParameter,
   textResponse,
 } from './openapi.ts';
-import { LEVELS } from './parameters.ts';
+import { LEVELS, parseRepeatedHeader } from './parameters.ts';
+import { badRequest } from './problem.ts';
 import type { Route, RouteCall } from './route-table.ts';
 import { handleWatch } from './watch.ts';
 
@@ -251,7 +252,13 @@ export const KEY_ROUTES: Readonly<Record<string, Route<KeyContext>>> = {
       400: BAD_REQUEST,
       503: jsonResponse('Keys may be left; send the request again', DELETED_KEYS_SCHEMA),
     },
-    handle: ({ requestQueue }, { response, query }) => handleDeletePrefix(requestQueue, response, query),
+    handle: ({ requestQueue }, { request: { headers }, response, query }) => {
+      if (headers['idempotency-key'] !== undefined && parseRepeatedHeader(headers) !== false)
+        throw badRequest(
+          'a deletion by prefix could happen twice, despite its Idempotency-Key: leave the header out',
+        );
+      return handleDeletePrefix(requestQueue, response, query);
+    },
   },
   'GET /watch': {
     summary: 'Watch keys: their values, and then each change, as server-sent events',

@@ -58,4 +58,15 @@ export const methodNotAllowed = (method: string, allowed: readonly string[]): Pr
 export const unknownOutcome = (title: string, detail: string): Problem =>
   new DetailedProblem(503, title, detail, { outcome: 'unknown' });
 
+/** Runs a step of a write. If it is a retry, a node that cannot serve it says nothing about the earlier attempts. */
+export function tryWrite(isRetry: boolean, step: () => void): void {
+  try {
+    step();
+  } catch (error) {
+    if (!isRetry || !(error instanceof Problem) || error.status < 500) throw error;
+    const detail = `an earlier attempt may have happened. For this one, ${error.message}`;
+    throw new DetailedProblem(error.status, error.title, detail, { outcome: 'unknown' });
+  }
+}
+
 export const badRequest = (detail: string): Problem => new Problem(400, 'Bad request', detail);
