@@ -1,7 +1,7 @@
 import { key, nodeId } from '../../src/base/model/ids.ts';
-import { Ring } from '../../src/store/node/ring/ring.ts';
+import { Ring } from '../../src/store/node/core/ring/ring.ts';
+import { arcsOf, fullest, loads } from '../store/node/core/ring/shares.ts';
 import { plainMembers } from '../store/node/plain-members.ts';
-import { arcsOf, fullest, loads } from '../store/node/ring/shares.ts';
 import { type Figure, millisOf } from './measure.ts';
 
 const TOKENS = 256;

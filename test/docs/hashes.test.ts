@@ -1,6 +1,6 @@
 import test from 'ava';
 import type { Key, NodeId } from '../../src/base/model/ids.ts';
-import { keyHigh, tokenPosition } from '../../src/store/node/ring/position.ts';
+import { keyHigh, tokenPosition } from '../../src/store/node/core/ring/position.ts';
 import { readPage } from './pages.ts';
 
 test('the examples of the line protocol have the hashes of the built-in ring', (t) => {

@@ -6,16 +6,16 @@ const SWIM = 'src/store/node/membership/swim';
 export const SWIM_MUTANTS: readonly Mutant[] = [
   {
     name: 'first-introducer-only',
-    file: 'src/store/node/membership/introducer-schedule.ts',
+    file: 'src/store/node/core/membership/introducer-schedule.ts',
     find: 'this.#contacts[(firstIndex + attempt) % length]',
     replace: 'this.#contacts[firstIndex]',
     breaks: 'a newcomer asks one and the same introducer for ever, dead or not',
   },
   {
     name: 'foreign-cluster-accepted',
-    file: 'src/store/node/membership/membership.ts',
-    find: 'if (senderCluster !== cluster) {',
-    replace: 'if (senderCluster !== cluster && false) {',
+    file: 'src/store/node/core/membership/membership.ts',
+    find: 'return cluster !== this.#options.settings.cluster;',
+    replace: 'return cluster !== this.#options.settings.cluster && false;',
     breaks: 'two clusters that share an introducer become one',
   },
   {

@@ -75,7 +75,7 @@ const violations: readonly (readonly [file: string, text: string, fault: RegExp]
   ['src/api/run.ts', "import { a } from '../cli/main.ts';", /api may not import cli/],
   ['src/runner/search/a.ts', "import { a } from '../../store/node/a.ts';", /no further file of runner/],
   [
-    'src/store/node/ring/ring.ts',
+    'src/store/node/core/ring/ring.ts',
     "import { a } from '../../../sim/trace/event.ts';",
     /may not import sim.trace/,
   ],

@@ -20,7 +20,7 @@ test('the suites of CI run each test file once, whether or not the table has it'
 });
 
 test('the quick tests begin with the store and its simulator, however long those of the tester take', (t) => {
-  const files = ['test/store/node/ring/ring.test.ts', 'test/tester/grade/search/cells.test.ts'];
+  const files = ['test/store/node/core/ring/ring.test.ts', 'test/tester/grade/search/cells.test.ts'];
   const costs = new Map(files.map((file, index) => [file, { cpu: 1, elapsed: 1 + index }]));
   t.deepEqual(listBatches(files, costs), [[files[0]], [files[1]]]);
 });

@@ -1,6 +1,6 @@
 title: A process that overslept blames nobody for its own pause
 why: >-
-  src/store/node/membership/membership.ts: a round of gossip that comes late says for how long the process stood still, and the
+  src/store/node/core/membership/membership.ts: a round of gossip that comes late says for how long the process stood still, and the
   silence of the others does not count for so long
 source: Dadgar, Phillips, Currey, Lifeguard, 2018, §IV; etcd issue 20418
 seed: 6

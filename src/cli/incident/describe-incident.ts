@@ -3,7 +3,7 @@ import type { Recording } from '../../runner/explain/recording.ts';
 import { describeRecording } from '../../runner/report/recording/describe-recording.ts';
 import type { RecordedRun } from '../../runner/report/recording/recorded-run.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { DEFAULT_SEAT } from '../../store/node/membership/seat.ts';
+import { DEFAULT_SEAT } from '../../store/node/core/membership/seat.ts';
 import type { NodeFault } from '../../store/server/controller/fault-log.ts';
 import type { NodeRecording } from '../../store/server/flight/read-events.ts';
 import { mergeFlights } from './merge-flights.ts';

@@ -3,9 +3,8 @@ import type { TraceWitness } from '../../check/trace/witness.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import type { AnyNote } from '../../sim/trace/kinds.ts';
 import { formatLogLine } from '../../sim/trace/process-note.ts';
-import { isMembershipMessage } from '../../store/node/membership/membership-message.ts';
+import { MESSAGE_FAMILIES } from '../../store/format/message.ts';
 import type { SingleMessage } from '../../store/node/message.ts';
-import { isOwnershipMessage } from '../../store/node/ownership/ownership-message.ts';
 import { listStoreMessages, mentionsAnyKey } from '../../store/simulated/split-message.ts';
 
 /**
@@ -154,7 +153,7 @@ function isPacketRelevant(event: PacketEvent, focus: Focus): boolean {
 }
 
 function isMessageRelevant(message: SingleMessage, node: NodeId, focus: Focus): boolean {
-  if (isMembershipMessage(message) || isOwnershipMessage(message))
+  if (message.kind in MESSAGE_FAMILIES.members || message.kind in MESSAGE_FAMILIES.ownership)
     return focus.isAboutMembership && focus.nodes.has(node);
   switch (message.kind) {
     // The traffic of client operations: quorum rounds, hinted handoff and Paxos.

@@ -4,7 +4,7 @@ import type { DropReason, TraceEvent } from '../../sim/trace/event.ts';
 import { formatDrop } from '../../sim/trace/format/event.ts';
 import { nodeName } from '../../sim/trace/format/name.ts';
 import { findNewestHeartbeat } from '../../store/format/membership-json.ts';
-import type { HeartbeatList } from '../../store/node/membership/heartbeat-list.ts';
+import type { HeartbeatList } from '../../store/node/core/membership/heartbeat-list.ts';
 import { isMemberNote } from './focus.ts';
 import { draftLine, type LineDraft } from './steps/line.ts';
 

@@ -2,7 +2,7 @@ import { positiveInt } from '../../base/codec/basic.ts';
 import type { ByteReader, Field } from '../../base/codec/field.ts';
 import { hashColumns, mixHash } from '../../base/lib/hash.ts';
 import { node, tick } from '../../sim/trace/fields/ids.ts';
-import { type HeartbeatList, NO_NEWS } from '../node/membership/heartbeat-list.ts';
+import { type HeartbeatList, NO_NEWS } from '../node/core/membership/heartbeat-list.ts';
 import type { Waves } from '../node/membership/waves/waves.ts';
 import { memberRecordsToJson, wavesToJson } from './membership-json.ts';
 import { seat } from './seat.ts';

@@ -1,5 +1,5 @@
 import { narrow, uint } from '../../base/codec/basic.ts';
-import type { Seat } from '../node/membership/seat.ts';
+import type { Seat } from '../node/core/membership/seat.ts';
 
 /** A seat packs a node's zone (below 2^20) and weight as `zone * WEIGHT_LIMIT + weight`. */
 const SEAT_LIMIT = 0x4000_0000;

@@ -1,10 +1,10 @@
 import type { ClientInput } from '../../base/model/client-input.ts';
 import type { NodeId, RequestId } from '../../base/model/ids.ts';
 import type { Tick } from '../../base/model/time.ts';
+import type { Timer } from './core/timer.ts';
 import type { Message } from './message.ts';
 import type { RingAction } from './ownership/ring-action.ts';
 import type { RingChangeRequest } from './ownership/ring-change-request.ts';
-import type { Timer } from './timer.ts';
 
 /**
  * An event that the driver (the simulator or the live server) passes to `Node.step`. `now` is the node's own

@@ -4,13 +4,13 @@ import type { GetScanResult, KeyPage } from '../../base/model/listing.ts';
 import { type OperationResult, UNAVAILABLE } from '../../base/model/operation.ts';
 import type { Ticks } from '../../base/model/time.ts';
 import type { WatchEvent } from '../../base/model/watch-event.ts';
+import type { Timer } from './core/timer.ts';
 import type { Effects } from './effect.ts';
 import type { LogEntry } from './log-entry.ts';
 import type { Message } from './message.ts';
 import type { Note } from './note.ts';
 import { Outbox } from './outbox.ts';
 import { ReadLimits } from './replication/read-limits.ts';
-import type { Timer } from './timer.ts';
 
 /**
  * Wraps the driver's `Effects` for the components of a `Node`. It queues messages that the node sends to

@@ -1,11 +1,11 @@
 import type { RandomStream } from '../../base/lib/random.ts';
 import type { NodeId } from '../../base/model/ids.ts';
 import type { TimeAtStart } from './clock/cluster-time.ts';
+import type { Seat } from './core/membership/seat.ts';
+import type { RingCache } from './core/ring/ring-cache.ts';
 import type { IndexedState } from './durability/indexed-state.ts';
 import type { RecoveredLog } from './log-entry.ts';
-import type { Seat } from './membership/seat.ts';
 import type { Owner } from './ownership/epoch.ts';
-import type { RingCache } from './ring/ring-cache.ts';
 import type { Settings } from './settings.ts';
 
 /** The options that a driver (the simulator or the live server) passes to a `Node` at startup. */

@@ -1,9 +1,11 @@
+import type { CoreSettings } from './core/settings.ts';
+
 /**
  * Safety mechanisms of the store, each of which prevents one kind of data loss or wrong reply. A scenario can
  * turn one off to reproduce that bug; `testcases` has an example of each, most of them in `museum`. Live nodes
  * always use `PROTECTED`. The names are fields of scenario files.
  */
-export interface Protections {
+export interface Protections extends Pick<CoreSettings, 'readWriteBack' | 'excuseByOwnLag'> {
   /** Messages between owners carry their epoch (ring configuration number), and stale ones are rejected. */
   readonly fenceEpochs: boolean;
   /** During a ring change, a request needs a quorum in both the old and the new ring. */
@@ -16,8 +18,6 @@ export interface Protections {
   readonly purgeCompares: boolean;
   /** A node remembers the highest purged version in each slice of the keys, and rejects older records. */
   readonly purgeFloor: boolean;
-  /** A read returns a value only after a quorum stores it (read repair). */
-  readonly readWriteBack: boolean;
   /**
    * The number of recent compare-and-set writes that a record lists in order to detect retries. Must exceed
    * the number of writes that can be in flight for one key. 0 disables the list.
@@ -29,8 +29,6 @@ export interface Protections {
   readonly acknowledgeDurable: boolean;
   /** A restarted node starts from the last ring that it knew. */
   readonly rememberMembers: boolean;
-  /** A node that was paused does not count the pause as silence of the other nodes. */
-  readonly excuseByOwnLag: boolean;
   /** A write is addressed to one incarnation (boot) of each replica, and other incarnations ignore it. */
   readonly fenceRestarts: boolean;
   /** A version names its writer's incarnation ("life"), because a restarted node may reuse a counter. */

@@ -1,6 +1,7 @@
 import type { Level } from '../../base/model/operation.ts';
 import type { Ticks } from '../../base/model/time.ts';
 import type { CacheSettings } from './cache/cache-settings.ts';
+import type { CoreSettings } from './core/settings.ts';
 import type { Protections } from './protections.ts';
 
 /** The available failure detectors. */
@@ -11,33 +12,11 @@ export type DetectorName = 'heartbeat' | 'waves' | 'swim';
  * scenarios and server flags override individual settings by these names. An "owner" is a node that stores a
  * share of the keys, and n is the number of members.
  */
-export interface Settings extends CacheSettings, Protections {
+export interface Settings extends CoreSettings, CacheSettings, Protections {
   // Failure detection. A prefix such as "SWIM:" marks a setting that only that detector uses.
 
   /** `heartbeat` and `waves` gossip heartbeats. `swim` probes members, at a constant load per node. */
   readonly detector: DetectorName;
-  /** The cluster name. Nodes with a different name cannot join, and their messages are ignored. */
-  readonly cluster: string;
-  /** Heartbeat: the interval between gossip rounds. */
-  readonly gossipIntervalTicks: Ticks;
-  /** The peers to gossip to per round. An update reaches all in about log(n) / log(fanout + 1) rounds. */
-  readonly gossipFanout: number;
-  /** Heartbeat: how long a member may be silent before it is suspected and left out of gossip (TFAIL). */
-  readonly suspectAfterTicks: Ticks;
-  /**
-   * If true, `suspectAfterTicks` counts from when the latest known heartbeat was sent, as `removeAfterTicks`
-   * does. If false, it counts from when that heartbeat was received.
-   */
-  readonly suspectBySending: boolean;
-  /** Heartbeat: a member is removed once its latest known heartbeat was sent this long ago (TREMOVE). */
-  readonly removeAfterTicks: Ticks;
-  /** The retry interval for join requests. */
-  readonly joinRetryTicks: Ticks;
-  /**
-   * Gossip to one removed member every this many rounds, so that the sides of a healed partition find each
-   * other again. 0 disables this.
-   */
-  readonly knockEveryRounds: number;
   /** SWIM: the protocol period T. A healthy node probes one member per period. */
   readonly probeIntervalTicks: Ticks;
   /**
@@ -94,27 +73,14 @@ export interface Settings extends CacheSettings, Protections {
    * it answers at once.
    */
   readonly expectedOwners: number;
-  /** The number of ring tokens (virtual nodes) per unit of a node's weight. */
-  readonly tokensPerNode: number;
 
   // Client operations and watches.
 
-  /** The replication factor N. */
-  readonly replicas: number;
-  /**
-   * The quorum size for writes (W) and reads (R) at level `quorum`, if `agreedRing` is off. With an agreed
-   * ring it is a majority of a key's replicas. Atomic and consensus registers never use less than a majority.
-   */
-  readonly quorum: number;
-  /** How long a coordinator waits for an operation to complete. */
-  readonly operationTimeoutTicks: Ticks;
   /**
    * How long a coordinator waits for a replica before it sends the request again. Must exceed a usual round trip plus
    * a disk write, or the replica counts as overloaded and gets few repeats. 0 sends each request once.
    */
   readonly resendIntervalTicks: Ticks;
-  /** If true, every reply counts toward a read quorum. If false, "not found" replies do not count. */
-  readonly readCountsAnswers: boolean;
   /**
    * If true, create, update and delete first check with a quorum read whether the key exists. If false, each
    * replica checks its own record, and a failure is definite only after all replicas have replied.
@@ -152,20 +118,6 @@ export interface Settings extends CacheSettings, Protections {
 
   // Background repair, and the log.
 
-  /**
-   * The window of rebalancing: how many records may be offered to one node and not be confirmed yet. A value
-   * counts once more for each 4 KiB. It also bounds the keys that one step of a pass over all keys looks at.
-   */
-  readonly offersAtOnce: number;
-  /** The delay between a ring change and rebalancing ("stabilization"), which batches quick changes. */
-  readonly stabilizeDelayTicks: Ticks;
-  /**
-   * Staggers rebalancing: each surviving replica waits this much longer than the previous one, so that
-   * normally only the first sends records and the others just verify.
-   */
-  readonly stabilizeStaggerTicks: Ticks;
-  /** The retry interval for unanswered offers of records. */
-  readonly offerRetryTicks: Ticks;
   /** The interval at which a node deletes expired values. Replicas leave the primary a head start of one. */
   readonly expiryIntervalTicks: Ticks;
   /** The time in which a node compares its records once with every other member. 0 disables anti-entropy. */

@@ -1,7 +1,7 @@
 import { must } from '../../base/lib/assert.ts';
 import { compareText } from '../../base/lib/order.ts';
 import type { HostPlan } from '../../sim/scenario/scenario.ts';
-import { packSeat, type Seat } from '../node/membership/seat.ts';
+import { packSeat, type Seat } from '../node/core/membership/seat.ts';
 
 /**
  * Returns each host's seat: its zone and ring weight, packed into one number. Zones are numbered from 1 in

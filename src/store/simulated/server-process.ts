@@ -10,11 +10,11 @@ import type { StoredTime } from '../node/clock/cluster-time.ts';
 import { type BootPlan, ClusterEntry } from '../node/cluster/cluster-entry.ts';
 import { type ClusterFacts, withoutAbandonedCluster } from '../node/cluster/cluster-facts.ts';
 import { type Handshake, NOT_ADMITTING } from '../node/cluster/handshake.ts';
+import { DEFAULT_SEAT } from '../node/core/membership/seat.ts';
+import { createTimerId } from '../node/core/timer.ts';
 import { IndexedState } from '../node/durability/indexed-state.ts';
 import { GatedNode } from '../node/identity/gated-node.ts';
-import { DEFAULT_SEAT } from '../node/membership/seat.ts';
 import type { NodeOptions } from '../node/node-options.ts';
-import { createTimerId } from '../node/timer.ts';
 import type { StoreEffects } from './store-effects.ts';
 import { StoreNode } from './store-node.ts';
 

@@ -1,6 +1,6 @@
 import type { RingPlan } from '../../runner/report/recording/playback.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
-import { placeTokens } from '../../store/node/ring/tokens.ts';
+import { placeTokens } from '../../store/node/core/ring/tokens.ts';
 import { hostColorName, type Palette } from '../style/palette.ts';
 import { BAND_RADIUS, CENTER, positionToAngle } from './layout.ts';
 import { createRingMembers } from './views.ts';

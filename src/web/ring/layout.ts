@@ -1,5 +1,5 @@
 import type { NodeId } from '../../base/model/ids.ts';
-import { type RingPosition, tokenPosition } from '../../store/node/ring/position.ts';
+import { type RingPosition, tokenPosition } from '../../store/node/core/ring/position.ts';
 
 /**
  * Geometry of the ring drawing, shared by the player and the live cluster page. Lengths are SVG units in a

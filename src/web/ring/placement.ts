@@ -1,6 +1,6 @@
 import type { Key } from '../../base/model/ids.ts';
 import type { RingPlan } from '../../runner/report/recording/playback.ts';
-import { Ring } from '../../store/node/ring/ring.ts';
+import { Ring } from '../../store/node/core/ring/ring.ts';
 import { createRingMembers, type RingView } from './views.ts';
 
 /** Display names of a key's first replicas, in clockwise order from the key's position. */

@@ -4,7 +4,7 @@
 
 import { computed } from 'vue';
 import type { Key } from '../../base/model/ids.ts';
-import { keyPosition } from '../../store/node/ring/position.ts';
+import { keyPosition } from '../../store/node/core/ring/position.ts';
 import type { DrawnNode } from './drawn-node.ts';
 import { BAND_RADIUS, createBentLinePath, pointAt, positionToAngle } from './layout.ts';
 

@@ -1,7 +1,7 @@
 import type { RingPlan } from '../../runner/report/recording/playback.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
-import { DEFAULT_SEAT } from '../../store/node/membership/seat.ts';
-import type { RingMembers } from '../../store/node/ring/ring-members.ts';
+import { DEFAULT_SEAT } from '../../store/node/core/membership/seat.ts';
+import type { RingMembers } from '../../store/node/core/ring/ring-members.ts';
 import type { NodeRows } from '../world/node-rows.ts';
 import { getOpinion, OPINION, type WorldState } from '../world/world-state.ts';
 

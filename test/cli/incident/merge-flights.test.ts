@@ -3,7 +3,7 @@ import { key, type NodeId, nodeId, requestId } from '../../../src/base/model/ids
 import { tick } from '../../../src/base/model/time.ts';
 import { mergeFlights } from '../../../src/cli/incident/merge-flights.ts';
 import type { TraceEvent } from '../../../src/sim/trace/event.ts';
-import { DEFAULT_SEAT } from '../../../src/store/node/membership/seat.ts';
+import { DEFAULT_SEAT } from '../../../src/store/node/core/membership/seat.ts';
 import { LAN } from '../../../src/store/node/profiles.ts';
 import type { FlightEvent, NodeRecording } from '../../../src/store/server/flight/read-events.ts';
 

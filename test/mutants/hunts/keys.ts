@@ -1,8 +1,8 @@
 import { type Key, key } from '../../../src/base/model/ids.ts';
-import { DEFAULT_SEAT } from '../../../src/store/node/membership/seat.ts';
+import { DEFAULT_SEAT } from '../../../src/store/node/core/membership/seat.ts';
+import { Ring } from '../../../src/store/node/core/ring/ring.ts';
 import { DRILL } from '../../../src/store/node/profiles.ts';
 import { sliceOfKey } from '../../../src/store/node/repair/hash-tree.ts';
-import { Ring } from '../../../src/store/node/ring/ring.ts';
 
 /** The owners of a key, the PRIMARY first, where hosts 1 … `hosts` are the group. */
 export function createOwnerLookup(hosts: number): (key: Key) => readonly number[] {

@@ -1,5 +1,5 @@
 import { hashText, mixHash } from '../../../src/base/lib/hash.ts';
-import type { HeartbeatList } from '../../../src/store/node/membership/heartbeat-list.ts';
+import type { HeartbeatList } from '../../../src/store/node/core/membership/heartbeat-list.ts';
 import type { Waves } from '../../../src/store/node/membership/waves/waves.ts';
 
 /**

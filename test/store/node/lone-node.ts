@@ -12,13 +12,13 @@ import {
 import type { Listing } from '../../../src/base/model/listing.ts';
 import type { Operation } from '../../../src/base/model/operation.ts';
 import { tick } from '../../../src/base/model/time.ts';
+import type { Timer } from '../../../src/store/node/core/timer.ts';
 import type { Input } from '../../../src/store/node/input.ts';
 import type { RecoveredLog } from '../../../src/store/node/log-entry.ts';
 import type { Message } from '../../../src/store/node/message.ts';
 import { Node } from '../../../src/store/node/node.ts';
 import { CLASSIC } from '../../../src/store/node/profiles.ts';
 import type { Settings } from '../../../src/store/node/settings.ts';
-import type { Timer } from '../../../src/store/node/timer.ts';
 import { EMPTY_LOG } from './empty-log.ts';
 import { freezeDeep, hashArrays } from './freeze.ts';
 import { type Effect, RecordedEffects } from './recorded-effects.ts';

@@ -1,9 +1,10 @@
 import test from 'ava';
+import { InvariantError } from '../../../src/base/lib/assert.ts';
 import { nodeId } from '../../../src/base/model/ids.ts';
-import { DEFAULT_SEAT } from '../../../src/store/node/membership/seat.ts';
+import { DEFAULT_SEAT } from '../../../src/store/node/core/membership/seat.ts';
+import { createTimerId } from '../../../src/store/node/core/timer.ts';
 import type { Message } from '../../../src/store/node/message.ts';
-import { LAN } from '../../../src/store/node/profiles.ts';
-import { createTimerId } from '../../../src/store/node/timer.ts';
+import { CLASSIC, LAN } from '../../../src/store/node/profiles.ts';
 import { freezeDeep, hashArrays } from './freeze.ts';
 import { createIntroducer, LoneNode } from './lone-node.ts';
 import { type Effect, kinds, sends } from './recorded-effects.ts';
@@ -86,3 +87,12 @@ test('a node that restarts knows the replicas of a key when it has heard the inc
   node.receive(2, { kind: 'join', incarnation: 4, beat: 1 });
   t.true(node.node.knowsReplicas(key));
 });
+
+for (const detector of ['heartbeat', 'waves', 'swim'] as const) {
+  test(`a message that no part handles is an assertion, with the detector ${detector}`, (t) => {
+    const node = new LoneNode(1, 1, { ...CLASSIC, detector });
+    node.start();
+    const unknown = { kind: 'pull' } as unknown as Message;
+    t.throws(() => node.receive(2, unknown), { instanceOf: InvariantError, message: /pull/ });
+  });
+}

@@ -1,5 +1,5 @@
-import { createDefaultSeats } from '../../../src/store/node/membership/seat.ts';
-import type { RingMembers } from '../../../src/store/node/ring/ring-members.ts';
+import { createDefaultSeats } from '../../../src/store/node/core/membership/seat.ts';
+import type { RingMembers } from '../../../src/store/node/core/ring/ring-members.ts';
 
 /** Creates members that have no zone and weight 1. */
 export function plainMembers(ids: Iterable<number>): RingMembers {

@@ -3,11 +3,11 @@ import type { KeyPage } from '../../../src/base/model/listing.ts';
 import type { OperationResult } from '../../../src/base/model/operation.ts';
 import type { Ticks } from '../../../src/base/model/time.ts';
 import type { WatchEvent } from '../../../src/base/model/watch-event.ts';
+import type { Timer } from '../../../src/store/node/core/timer.ts';
 import type { Effects } from '../../../src/store/node/effect.ts';
 import type { LogEntry } from '../../../src/store/node/log-entry.ts';
 import type { Message } from '../../../src/store/node/message.ts';
 import type { Note } from '../../../src/store/node/note.ts';
-import type { Timer } from '../../../src/store/node/timer.ts';
 import { freezeDeep } from './freeze.ts';
 
 /** One call of a node to its driver, as data. */

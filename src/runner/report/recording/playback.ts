@@ -50,7 +50,7 @@ export interface RingPlan {
   readonly tokensPerNode: number;
   /** Whether nodes agree on the ring by consensus, instead of each deriving it from its own members. */
   readonly isAgreed: boolean;
-  /** Each host's zone and weight, packed into one number (see `store/node/membership/seat.ts`). */
+  /** Each host's zone and weight, packed into one number (see `store/node/core/membership/seat.ts`). */
   readonly seats: readonly number[];
 }
 

@@ -2,6 +2,7 @@ import type { ClientInput } from '../../../base/model/client-input.ts';
 import type { NodeId } from '../../../base/model/ids.ts';
 import { UNAVAILABLE } from '../../../base/model/operation.ts';
 import type { Tick } from '../../../base/model/time.ts';
+import { createTimerId } from '../core/timer.ts';
 import type { Effects } from '../effect.ts';
 import type { Input } from '../input.ts';
 import { Node } from '../node.ts';
@@ -9,7 +10,6 @@ import type { NodeOptions } from '../node-options.ts';
 import type { Epoch } from '../ownership/epoch.ts';
 import { handleEpochGossip } from '../ownership/epoch-fence.ts';
 import { isLossReport, type RingChangeRequest } from '../ownership/ring-change-request.ts';
-import { createTimerId } from '../timer.ts';
 import { Identity } from './identity.ts';
 
 type Received = Extract<Input, { readonly kind: 'received' }>;

@@ -2,9 +2,9 @@ import { must } from '../../../base/lib/assert.ts';
 import type { NodeId } from '../../../base/model/ids.ts';
 import type { StoredRecord } from '../../../base/model/record.ts';
 import { isReserved } from '../../../base/model/reserved-keys.ts';
+import type { Ring } from '../core/ring/ring.ts';
 import type { IndexedState } from '../durability/indexed-state.ts';
 import { computeChange, SLICES, sliceOfKey } from '../repair/hash-tree.ts';
-import type { Ring } from '../ring/ring.ts';
 
 /** The values that a node holds in one range: all arcs of the ring that have the same replicas. */
 export interface RangeCount {

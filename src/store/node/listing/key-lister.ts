@@ -3,13 +3,13 @@ import type { RangeListing } from '../../../base/model/listing.ts';
 import { UNAVAILABLE } from '../../../base/model/operation.ts';
 import { type Ticks, ticks } from '../../../base/model/time.ts';
 import { compareVersion, type Version } from '../../../base/model/version.ts';
+import { createTimerId } from '../core/timer.ts';
 import type { Effects } from '../effect.ts';
 import type { Message } from '../message.ts';
 import { buildQuorum } from '../replication/key-quorum.ts';
 import type { RecordStore } from '../replication/record-store.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
-import { createTimerId } from '../timer.ts';
 import { PendingListing } from './pending-listing.ts';
 import { MAX_KEY_CHARACTERS } from './scan-keys.ts';
 

@@ -1,7 +1,7 @@
 import { assert } from '../../../base/lib/assert.ts';
 import { finishHash, mixHash } from '../../../base/lib/hash.ts';
 import type { NodeId } from '../../../base/model/ids.ts';
-import type { Seat } from '../membership/seat.ts';
+import type { Seat } from '../core/membership/seat.ts';
 
 /** A node that owns part of the ring. `--storage json` writes it as it is, so its field names are fixed. */
 export interface Owner {

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../base/model/ids.ts';
 import type { Tick } from '../../../base/model/time.ts';
-import type { Seat } from '../membership/seat.ts';
+import type { Seat } from '../core/membership/seat.ts';
 import type { Settings } from '../settings.ts';
 import { type Epoch, findOwner } from './epoch.ts';
 import type { RingChangeRequest } from './ring-change-request.ts';

@@ -45,26 +45,3 @@ export type OwnershipMessage =
   | { readonly kind: 'report'; readonly epoch: number }
   /** The reply to `report`. Sent only if the handover is complete. */
   | { readonly kind: 'reported'; readonly epoch: number };
-
-/** A record rather than a list, so that the compiler checks that no kind is missing. */
-const KINDS: Readonly<Record<OwnershipMessage['kind'], true>> = {
-  epoch: true,
-  ring: true,
-  'ring-wanted': true,
-  wish: true,
-  report: true,
-  reported: true,
-  'prepare-epoch': true,
-  'epoch-promised': true,
-  'accept-epoch': true,
-  'epoch-accepted': true,
-  // From `IdentityMessage`.
-  claim: true,
-  claimed: true,
-};
-
-const KIND_SET: ReadonlySet<string> = new Set(Object.keys(KINDS));
-
-export function isOwnershipMessage(message: { readonly kind: string }): message is OwnershipMessage {
-  return KIND_SET.has(message.kind);
-}

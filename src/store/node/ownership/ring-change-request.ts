@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../base/model/ids.ts';
-import type { Seat } from '../membership/seat.ts';
+import type { Seat } from '../core/membership/seat.ts';
 import { type Epoch, findOwner, type Owner } from './epoch.ts';
 import type { RingChange } from './next-epoch.ts';
 

@@ -1,8 +1,8 @@
 import { finishHash, mixHash } from '../../../base/lib/hash.ts';
 import type { Key } from '../../../base/model/ids.ts';
 import type { Version } from '../../../base/model/version.ts';
+import { keyHigh } from '../core/ring/position.ts';
 import type { TreeHash } from '../message.ts';
-import { keyHigh } from '../ring/position.ts';
 
 /** The number of slices: buckets of the key space by key hash. Each slice is a leaf of the tree. */
 export const SLICES = 1024;

@@ -2,12 +2,12 @@ import { NO_NODES, type NodeId, type RequestId } from '../../../base/model/ids.t
 import { type Operation, type OperationResult, writtenValue } from '../../../base/model/operation.ts';
 import type { StoredRecord } from '../../../base/model/record.ts';
 import type { Tick, Ticks } from '../../../base/model/time.ts';
+import type { TargetIncarnations } from '../core/incarnation.ts';
 import type { Effects } from '../effect.ts';
 import { recordDecision } from './client-reply.ts';
 import type { ClientRequest } from './client-request.ts';
 import type { KeyQuorum, ReplyState } from './key-quorum.ts';
 import type { QuorumDecision, ReadReply } from './quorum.ts';
-import type { TargetIncarnations } from './target-incarnations.ts';
 
 /** The reply of a replica to a read or write. */
 export interface ReplicaReply extends ReadReply {

@@ -1,5 +1,5 @@
 import type { Key, NodeId } from '../../../base/model/ids.ts';
-import type { Ring } from './ring.ts';
+import type { Ring } from '../core/ring/ring.ts';
 
 /** Maps keys to the nodes that store them. Implemented by `Ring` and `JointRing`. */
 export interface ReplicaPlacement {

@@ -1,14 +1,14 @@
 import { finishHash, mixHash } from '../../../base/lib/hash.ts';
 import { majorityOf } from '../../../base/lib/numbers.ts';
 import type { Key, NodeId } from '../../../base/model/ids.ts';
-import type { MembershipView } from '../membership/detector.ts';
+import type { MembershipView } from '../core/membership/detector.ts';
+import type { Ring } from '../core/ring/ring.ts';
+import type { RingCache } from '../core/ring/ring-cache.ts';
+import type { RingMembers } from '../core/ring/ring-members.ts';
 import { type Epoch, type Owner, presentAndFutureOwners } from '../ownership/epoch.ts';
 import { majorityOfReplicas } from '../ownership/owner-count.ts';
 import type { Settings } from '../settings.ts';
 import { JointRing, type ReplicaPlacement } from './joint-ring.ts';
-import type { Ring } from './ring.ts';
-import type { RingCache } from './ring-cache.ts';
-import type { RingMembers } from './ring-members.ts';
 
 /** The replicas of a key in one ring, and how many of them make a quorum. */
 interface ReplicaSet {

@@ -1,8 +1,8 @@
 import type { NodeId } from '../../../base/model/ids.ts';
 import { writtenValue } from '../../../base/model/operation.ts';
 import type { RareEvent, TraceEvent } from '../../../sim/trace/event.ts';
+import type { Seat } from '../../node/core/membership/seat.ts';
 import type { Input } from '../../node/input.ts';
-import type { Seat } from '../../node/membership/seat.ts';
 import type { Settings } from '../../node/settings.ts';
 import { CorruptDataError } from '../codec/reader.ts';
 import { ServeError } from '../serve-error.ts';

@@ -3,9 +3,9 @@
  * hash ring. An arc is the range of positions that ends at a token, and belongs to the token's owner.
  */
 import { type NodeId, nodeId } from '../../../base/model/ids.ts';
+import { KEY_HIGH_SEED } from '../../node/core/ring/position.ts';
+import { placeTokens } from '../../node/core/ring/tokens.ts';
 import { type Epoch, presentAndFutureOwners } from '../../node/ownership/epoch.ts';
-import { KEY_HIGH_SEED } from '../../node/ring/position.ts';
-import { placeTokens } from '../../node/ring/tokens.ts';
 import type { LiveNode } from '../live-node.ts';
 import { TOKENS_PER_NODE } from '../settings.ts';
 

@@ -8,6 +8,7 @@ import type { Operation, OperationResult } from '../../../base/model/operation.t
 import { type Tick, type Ticks, ticks } from '../../../base/model/time.ts';
 import type { WatchEvent } from '../../../base/model/watch-event.ts';
 import { hasCapacity } from '../../node/cache/cache-settings.ts';
+import type { Timer } from '../../node/core/timer.ts';
 import type { Effects } from '../../node/effect.ts';
 import { GatedNode } from '../../node/identity/gated-node.ts';
 import type { Input } from '../../node/input.ts';
@@ -19,7 +20,6 @@ import type { Note } from '../../node/note.ts';
 import type { Epoch } from '../../node/ownership/epoch.ts';
 import type { RingAction } from '../../node/ownership/ring-action.ts';
 import type { RingChangeRequest } from '../../node/ownership/ring-change-request.ts';
-import type { Timer } from '../../node/timer.ts';
 import type { FlightRecorder } from '../flight/flight-recorder.ts';
 import { LIMITS } from '../limits.ts';
 import { type Clock, readSystemOffset } from './clock.ts';

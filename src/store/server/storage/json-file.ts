@@ -4,9 +4,9 @@ import { isDeeperThan, stringifyDeep, tryParseJson } from '../../../base/lib/jso
 import { key } from '../../../base/model/ids.ts';
 import type { StoredRecord } from '../../../base/model/record.ts';
 import { fromStoredRequest, type StoredRingRequest } from '../../format/ring.ts';
+import type { NodeIncarnation } from '../../node/core/incarnation.ts';
 import { DurableState } from '../../node/durability/durable-state.ts';
 import type { LogEntry } from '../../node/log-entry.ts';
-import type { NodeIncarnation } from '../../node/replication/target-incarnations.ts';
 import { shareIfReserved } from '../codec/reserved-key.ts';
 import { getErrorMessage } from '../error-details.ts';
 import type { Engine, Recovery } from './engine.ts';

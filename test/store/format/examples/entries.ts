@@ -1,7 +1,7 @@
 import { key, nodeId } from '../../../../src/base/model/ids.ts';
 import { tick } from '../../../../src/base/model/time.ts';
+import { packSeat } from '../../../../src/store/node/core/membership/seat.ts';
 import type { LogEntry } from '../../../../src/store/node/log-entry.ts';
-import { packSeat } from '../../../../src/store/node/membership/seat.ts';
 import { changingEpoch, epoch, expiredVersion, record, tombstone, version } from './values.ts';
 
 /** Log entries of every kind, with and without optional fields. */

@@ -1,6 +1,6 @@
 import { key, nodeId, requestId } from '../../../../src/base/model/ids.ts';
 import { tick } from '../../../../src/base/model/time.ts';
-import { packSeat } from '../../../../src/store/node/membership/seat.ts';
+import { packSeat } from '../../../../src/store/node/core/membership/seat.ts';
 import type { Message } from '../../../../src/store/node/message.ts';
 import {
   changingEpoch,

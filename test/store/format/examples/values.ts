@@ -2,8 +2,8 @@ import { key, nodeId } from '../../../../src/base/model/ids.ts';
 import type { StoredRecord } from '../../../../src/base/model/record.ts';
 import { tick } from '../../../../src/base/model/time.ts';
 import type { Version } from '../../../../src/base/model/version.ts';
-import { createMemberRows } from '../../../../src/store/node/membership/heartbeat-list.ts';
-import { packSeat } from '../../../../src/store/node/membership/seat.ts';
+import { createMemberRows } from '../../../../src/store/node/core/membership/heartbeat-list.ts';
+import { packSeat } from '../../../../src/store/node/core/membership/seat.ts';
 import type { Epoch } from '../../../../src/store/node/ownership/epoch.ts';
 
 export const version: Version = { counter: 2 ** 41 + 3, writer: nodeId(7), incarnation: 2 };

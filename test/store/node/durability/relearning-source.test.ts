@@ -1,7 +1,7 @@
 import test from 'ava';
 import { key, nodeId, requestId } from '../../../../src/base/model/ids.ts';
+import { DEFAULT_SEAT } from '../../../../src/store/node/core/membership/seat.ts';
 import type { LogEntry } from '../../../../src/store/node/log-entry.ts';
-import { DEFAULT_SEAT } from '../../../../src/store/node/membership/seat.ts';
 import type { Message } from '../../../../src/store/node/message.ts';
 import { DRILL } from '../../../../src/store/node/profiles.ts';
 import { LoneNode } from '../lone-node.ts';

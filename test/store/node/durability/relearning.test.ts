@@ -2,11 +2,11 @@ import test from 'ava';
 import { must } from '../../../../src/base/lib/assert.ts';
 import { type Key, key, nodeId, requestId } from '../../../../src/base/model/ids.ts';
 import type { Version } from '../../../../src/base/model/version.ts';
+import { DEFAULT_SEAT } from '../../../../src/store/node/core/membership/seat.ts';
+import { createTimerId } from '../../../../src/store/node/core/timer.ts';
 import type { LogEntry } from '../../../../src/store/node/log-entry.ts';
-import { DEFAULT_SEAT } from '../../../../src/store/node/membership/seat.ts';
 import type { Message } from '../../../../src/store/node/message.ts';
 import { DRILL } from '../../../../src/store/node/profiles.ts';
-import { createTimerId } from '../../../../src/store/node/timer.ts';
 import { LoneNode } from '../lone-node.ts';
 import { sends } from '../recorded-effects.ts';
 

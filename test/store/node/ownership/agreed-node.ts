@@ -2,6 +2,7 @@ import { openStream } from '../../../../src/base/lib/random.ts';
 import { type Key, nodeId, requestId } from '../../../../src/base/model/ids.ts';
 import type { Operation } from '../../../../src/base/model/operation.ts';
 import { tick } from '../../../../src/base/model/time.ts';
+import type { Timer } from '../../../../src/store/node/core/timer.ts';
 import type { Input } from '../../../../src/store/node/input.ts';
 import type { LogEntry } from '../../../../src/store/node/log-entry.ts';
 import type { Message } from '../../../../src/store/node/message.ts';
@@ -11,7 +12,6 @@ import type { RingAction } from '../../../../src/store/node/ownership/ring-actio
 import type { RingChangeRequest } from '../../../../src/store/node/ownership/ring-change-request.ts';
 import { DRILL } from '../../../../src/store/node/profiles.ts';
 import type { Settings } from '../../../../src/store/node/settings.ts';
-import type { Timer } from '../../../../src/store/node/timer.ts';
 import { type Effect, RecordedEffects } from '../recorded-effects.ts';
 import { owners } from './epochs.ts';
 

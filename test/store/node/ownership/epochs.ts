@@ -1,5 +1,5 @@
 import { nodeId } from '../../../../src/base/model/ids.ts';
-import { DEFAULT_SEAT } from '../../../../src/store/node/membership/seat.ts';
+import { DEFAULT_SEAT } from '../../../../src/store/node/core/membership/seat.ts';
 import { createFirstEpoch, type Epoch, type Owner } from '../../../../src/store/node/ownership/epoch.ts';
 
 /** Owners without zones; `since` is the epoch that added them. */

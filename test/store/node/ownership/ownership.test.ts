@@ -1,11 +1,11 @@
 import test from 'ava';
 import { key, nodeId, requestId } from '../../../../src/base/model/ids.ts';
+import { createTimerId } from '../../../../src/store/node/core/timer.ts';
 import type { LogEntry } from '../../../../src/store/node/log-entry.ts';
 import type { Message } from '../../../../src/store/node/message.ts';
 import type { Epoch } from '../../../../src/store/node/ownership/epoch.ts';
 import { cancelChange } from '../../../../src/store/node/ownership/next-epoch.ts';
 import type { Settings } from '../../../../src/store/node/settings.ts';
-import { createTimerId } from '../../../../src/store/node/timer.ts';
 import { type Effect, kinds, sends } from '../recorded-effects.ts';
 import { AgreedNode } from './agreed-node.ts';
 import { epochOf, owners } from './epochs.ts';

@@ -1,14 +1,14 @@
 import test from 'ava';
 import { type NodeId, nodeId } from '../../../../src/base/model/ids.ts';
 import { tick, ticks } from '../../../../src/base/model/time.ts';
-import { DEFAULT_SEAT } from '../../../../src/store/node/membership/seat.ts';
+import { DEFAULT_SEAT } from '../../../../src/store/node/core/membership/seat.ts';
+import { Ring } from '../../../../src/store/node/core/ring/ring.ts';
 import type { Epoch } from '../../../../src/store/node/ownership/epoch.ts';
 import { cancelChange } from '../../../../src/store/node/ownership/next-epoch.ts';
 import type { RingChangeRequest } from '../../../../src/store/node/ownership/ring-change-request.ts';
 import { isInPendingChange } from '../../../../src/store/node/ownership/ring-change-request.ts';
 import { RingLeader } from '../../../../src/store/node/ownership/ring-leader.ts';
 import { DRILL } from '../../../../src/store/node/profiles.ts';
-import { Ring } from '../../../../src/store/node/ring/ring.ts';
 import { plainMembers } from '../plain-members.ts';
 import { epochOf } from './epochs.ts';
 

@@ -1,9 +1,9 @@
 import test from 'ava';
 import { type Key, key, nodeId } from '../../../../src/base/model/ids.ts';
 import type { KeyVersion } from '../../../../src/base/model/version.ts';
+import { Ring } from '../../../../src/store/node/core/ring/ring.ts';
+import { createTimerId } from '../../../../src/store/node/core/timer.ts';
 import type { LogEntry } from '../../../../src/store/node/log-entry.ts';
-import { Ring } from '../../../../src/store/node/ring/ring.ts';
-import { createTimerId } from '../../../../src/store/node/timer.ts';
 import { AgreedNode } from '../ownership/agreed-node.ts';
 import { epochOf } from '../ownership/epochs.ts';
 import { plainMembers } from '../plain-members.ts';

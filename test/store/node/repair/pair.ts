@@ -2,6 +2,7 @@ import { must } from '../../../../src/base/lib/assert.ts';
 import { openStream } from '../../../../src/base/lib/random.ts';
 import { type Key, key, type NodeId, nodeId } from '../../../../src/base/model/ids.ts';
 import { tick } from '../../../../src/base/model/time.ts';
+import { createTimerId, type Timer } from '../../../../src/store/node/core/timer.ts';
 import type { Input } from '../../../../src/store/node/input.ts';
 import type { LogEntry } from '../../../../src/store/node/log-entry.ts';
 import type { Message } from '../../../../src/store/node/message.ts';
@@ -9,7 +10,6 @@ import { Node } from '../../../../src/store/node/node.ts';
 import { DRILL } from '../../../../src/store/node/profiles.ts';
 import { getKeysPerStep } from '../../../../src/store/node/repair/key-sweep.ts';
 import type { Settings } from '../../../../src/store/node/settings.ts';
-import { createTimerId, type Timer } from '../../../../src/store/node/timer.ts';
 import { RecordedEffects } from '../recorded-effects.ts';
 
 const STABILIZE = createTimerId('stabilize');

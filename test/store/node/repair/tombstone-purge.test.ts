@@ -2,9 +2,9 @@ import test from 'ava';
 import { key, nodeId, requestId } from '../../../../src/base/model/ids.ts';
 import type { StoredRecord } from '../../../../src/base/model/record.ts';
 import { tick, ticks } from '../../../../src/base/model/time.ts';
+import { createTimerId } from '../../../../src/store/node/core/timer.ts';
 import type { LogEntry } from '../../../../src/store/node/log-entry.ts';
 import { sliceOfKey } from '../../../../src/store/node/repair/hash-tree.ts';
-import { createTimerId } from '../../../../src/store/node/timer.ts';
 import { RecordedEffects } from '../recorded-effects.ts';
 import { Pair } from './pair.ts';
 

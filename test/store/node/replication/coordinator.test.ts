@@ -1,9 +1,9 @@
 import test from 'ava';
 import { type Key, type NodeId, nodeId, requestId } from '../../../../src/base/model/ids.ts';
 import type { StoredRecord } from '../../../../src/base/model/record.ts';
+import { createTimerId } from '../../../../src/store/node/core/timer.ts';
 import type { Message } from '../../../../src/store/node/message.ts';
 import { CLASSIC } from '../../../../src/store/node/profiles.ts';
-import { createTimerId } from '../../../../src/store/node/timer.ts';
 import { createIntroducer, type LoneNode } from '../lone-node.ts';
 import { type Effect, kinds, replies, sends } from '../recorded-effects.ts';
 import { recordAt } from './records.ts';

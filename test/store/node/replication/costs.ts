@@ -4,8 +4,8 @@ import type { Level, Operation } from '../../../../src/base/model/operation.ts';
 import { simulate } from '../../../../src/runner/run/simulate.ts';
 import type { Scenario } from '../../../../src/sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../../../src/sim/trace/event.ts';
+import { Ring } from '../../../../src/store/node/core/ring/ring.ts';
 import { DRILL } from '../../../../src/store/node/profiles.ts';
-import { Ring } from '../../../../src/store/node/ring/ring.ts';
 import { createScenario } from '../../../runner/run/drills.ts';
 import { plainMembers } from '../plain-members.ts';
 

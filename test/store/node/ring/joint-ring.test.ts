@@ -1,7 +1,7 @@
 import test from 'ava';
 import { key } from '../../../../src/base/model/ids.ts';
+import { Ring } from '../../../../src/store/node/core/ring/ring.ts';
 import { JointRing } from '../../../../src/store/node/ring/joint-ring.ts';
-import { Ring } from '../../../../src/store/node/ring/ring.ts';
 import { plainMembers } from '../plain-members.ts';
 
 const KEYS = Array.from({ length: 500 }, (_, index) => key(`key-${index}`));

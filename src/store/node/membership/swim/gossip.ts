@@ -1,8 +1,9 @@
 import { type RandomStream, sampleBelow } from '../../../../base/lib/random.ts';
 import type { NodeId } from '../../../../base/model/ids.ts';
+import { withClusterName } from '../../core/membership/membership-message.ts';
 import type { Effects } from '../../effect.ts';
 import type { Settings } from '../../settings.ts';
-import { type MembershipMessage, withClusterName } from '../membership-message.ts';
+import type { DetectorMessage } from '../detector-message.ts';
 import type { MemberTable } from './member-table.ts';
 import { NO_ACCUSER, RECORD_WORDS } from './record.ts';
 import { RumourQueue } from './rumour-queue.ts';
@@ -50,7 +51,7 @@ export class Gossip {
   }
 
   /** Sends a message with this node's cluster name. */
-  send(to: NodeId, message: MembershipMessage, effects: Effects): void {
+  send(to: NodeId, message: DetectorMessage, effects: Effects): void {
     effects.send(to, withClusterName(message, this.#settings.cluster));
   }
 

@@ -1,9 +1,9 @@
 import type { NodeId } from '../../../../base/model/ids.ts';
 import type { Tick } from '../../../../base/model/time.ts';
-import { UNKNOWN_INCARNATION } from '../../replication/target-incarnations.ts';
-import type { RingMembers } from '../../ring/ring-members.ts';
-import type { MembershipListener, MembershipView } from '../detector.ts';
-import { DEFAULT_SEAT, type Seat } from '../seat.ts';
+import { UNKNOWN_INCARNATION } from '../../core/incarnation.ts';
+import type { MembershipListener, MembershipView } from '../../core/membership/detector.ts';
+import { DEFAULT_SEAT, type Seat } from '../../core/membership/seat.ts';
+import type { RingMembers } from '../../core/ring/ring-members.ts';
 import type { MemberHistory } from './member-history.ts';
 import {
   ACCUSER,

@@ -1,9 +1,12 @@
+import { assert } from '../../../../base/lib/assert.ts';
 import { drawBelow } from '../../../../base/lib/random.ts';
 import type { NodeId } from '../../../../base/model/ids.ts';
 import { type Tick, type Ticks, ticks } from '../../../../base/model/time.ts';
+import type { DetectorOptions, FailureDetector, MembershipListener } from '../../core/membership/detector.ts';
+import type { HeartbeatMessage } from '../../core/membership/membership-message.ts';
 import type { Effects } from '../../effect.ts';
-import type { DetectorOptions, FailureDetector, MembershipListener } from '../detector.ts';
-import type { MembershipMessage } from '../membership-message.ts';
+import type { Settings } from '../../settings.ts';
+import type { DetectorMessage } from '../detector-message.ts';
 import { Gossip } from './gossip.ts';
 import { IndirectProbes } from './indirect-probes.ts';
 import { LocalHealth } from './local-health.ts';
@@ -52,7 +55,7 @@ const MAX_EXCHANGE_DOUBLINGS = 20;
  */
 export class SwimDetector implements FailureDetector {
   readonly view: MemberTable;
-  readonly #options: DetectorOptions;
+  readonly #options: DetectorOptions<Settings>;
   readonly #suspicions: Suspicions;
   readonly #health: LocalHealth;
   readonly #gossip: Gossip;
@@ -70,7 +73,7 @@ export class SwimDetector implements FailureDetector {
   /** When this node last processed a message or timer. */
   #lastActiveAt: number;
 
-  constructor(options: DetectorOptions, now: Tick, listener: MembershipListener) {
+  constructor(options: DetectorOptions<Settings>, now: Tick, listener: MembershipListener) {
     const { id, incarnation, introducers, settings, random } = options;
     this.#options = options;
     this.#lastActiveAt = now;
@@ -115,9 +118,9 @@ export class SwimDetector implements FailureDetector {
     this.#sendFullExchange(introducer, effects);
   }
 
-  receive(from: NodeId, message: MembershipMessage, now: Tick, effects: Effects): void {
-    // Every SWIM message carries records. Those without belong to the other detectors.
-    if (!('records' in message)) return;
+  receive(from: NodeId, message: HeartbeatMessage | DetectorMessage, now: Tick, effects: Effects): void {
+    // Every SWIM message carries records, and all nodes of a cluster have the same detector.
+    assert('records' in message, 'no part of the node handles the message', message.kind);
     this.#checkForPause(now);
     // Check the sender's status before its records change it. An absent node that acks a probe may be an
     // introducer that was never a member, which counts as having been down too.
@@ -153,7 +156,7 @@ export class SwimDetector implements FailureDetector {
     }
   }
 
-  #dispatch(from: NodeId, message: MembershipMessage, effects: Effects): void {
+  #dispatch(from: NodeId, message: DetectorMessage, effects: Effects): void {
     switch (message.kind) {
       case 'probe': // Ping.
         return this.#gossip.sendProbeMessage(from, 'probed', message.sequence, effects);

@@ -1,5 +1,5 @@
 /** The timers of the SWIM failure detector. All have the purpose `gossip`, and differ by instance. */
-import { createTimerId, type Timer } from '../../timer.ts';
+import { createTimerId, type Timer } from '../../core/timer.ts';
 
 /** Starts the next protocol period. */
 export const ROUND_INSTANCE = 0;

@@ -1,10 +1,15 @@
+import { assert } from '../../../../base/lib/assert.ts';
 import type { NodeId } from '../../../../base/model/ids.ts';
 import type { Tick } from '../../../../base/model/time.ts';
+import type { DetectorOptions, FailureDetector, MembershipListener } from '../../core/membership/detector.ts';
+import { drawPeers } from '../../core/membership/gossip-round.ts';
+import type { ClusterName, HeartbeatMessage } from '../../core/membership/membership-message.ts';
+import { withClusterName } from '../../core/membership/membership-message.ts';
+import { GOSSIP_TIMER } from '../../core/timer.ts';
 import type { Effects } from '../../effect.ts';
-import { GOSSIP_TIMER } from '../../timer.ts';
-import type { DetectorOptions, FailureDetector, MembershipListener } from '../detector.ts';
-import { drawPeers } from '../gossip-round.ts';
-import { type MembershipMessage, withClusterName } from '../membership-message.ts';
+import type { Message } from '../../message.ts';
+import type { Settings } from '../../settings.ts';
+import type { DetectorMessage } from '../detector-message.ts';
 import { WaveTable } from './wave-table.ts';
 
 /**
@@ -15,11 +20,11 @@ import { WaveTable } from './wave-table.ts';
  */
 export class WaveGossip implements FailureDetector {
   readonly view: WaveTable;
-  readonly #options: DetectorOptions;
+  readonly #options: DetectorOptions<Settings>;
   #round = 0;
   #isGossiping = false;
 
-  constructor(options: DetectorOptions, now: Tick, listener: MembershipListener) {
+  constructor(options: DetectorOptions<Settings>, now: Tick, listener: MembershipListener) {
     this.#options = options;
     this.view = new WaveTable(options.id, options.settings, now, listener);
   }
@@ -34,12 +39,13 @@ export class WaveGossip implements FailureDetector {
     effects.send(introducer, this.#withCluster({ kind: 'join', incarnation, beat: now }));
   }
 
-  receive(from: NodeId, message: MembershipMessage, now: Tick, effects: Effects): void {
+  receive(from: NodeId, message: HeartbeatMessage | DetectorMessage, now: Tick, effects: Effects): void {
     if (message.kind === 'join') {
       this.view.recordHeartbeat(from, message.beat as Tick, now);
       effects.send(from, this.#withCluster({ kind: 'waves', waves: this.view.checkAndListMembers(now) }));
+      return;
     }
-    if (message.kind !== 'waves') return;
+    assert(message.kind === 'waves', 'no part of the node handles the message', message.kind);
     this.view.merge(message.waves, now);
     // Any waves from a peer, whether a reply to `join` or gossip, show that this node has been admitted.
     this.#startGossip(effects);
@@ -61,7 +67,7 @@ export class WaveGossip implements FailureDetector {
     effects.setTimer(GOSSIP_TIMER, this.#options.settings.gossipIntervalTicks);
   }
 
-  #withCluster(message: MembershipMessage): MembershipMessage {
+  #withCluster(message: Message & ClusterName): Message {
     return withClusterName(message, this.#options.settings.cluster);
   }
 }

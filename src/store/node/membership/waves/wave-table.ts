@@ -1,12 +1,12 @@
 import { assert } from '../../../../base/lib/assert.ts';
 import type { NodeId } from '../../../../base/model/ids.ts';
 import type { Tick } from '../../../../base/model/time.ts';
-import { UNKNOWN_INCARNATION } from '../../replication/target-incarnations.ts';
-import type { RingMembers } from '../../ring/ring-members.ts';
+import { UNKNOWN_INCARNATION } from '../../core/incarnation.ts';
+import type { Heartbeat, MembershipListener, MembershipView } from '../../core/membership/detector.ts';
+import { WordAllocator } from '../../core/membership/gossip-round.ts';
+import { createDefaultSeats, DEFAULT_SEAT, type Seat } from '../../core/membership/seat.ts';
+import type { RingMembers } from '../../core/ring/ring-members.ts';
 import type { Settings } from '../../settings.ts';
-import type { Heartbeat, MembershipListener, MembershipView } from '../detector.ts';
-import { WordAllocator } from '../gossip-round.ts';
-import { createDefaultSeats, DEFAULT_SEAT, type Seat } from '../seat.ts';
 import { bitMask, countBits, hasMember, listMembers, lowestMember, type Waves, wordIndex } from './waves.ts';
 
 /** Node IDs are used as bit positions, so they must be below this. */

@@ -1,9 +1,9 @@
 import { nodeId } from '../../../../../src/base/model/ids.ts';
 import { tick } from '../../../../../src/base/model/time.ts';
-import { DEFAULT_SEAT } from '../../../../../src/store/node/membership/seat.ts';
+import { DEFAULT_SEAT } from '../../../../../src/store/node/core/membership/seat.ts';
+import type { MemberChange } from '../../../../../src/store/node/core/note.ts';
 import { MemberTable } from '../../../../../src/store/node/membership/swim/member-table.ts';
 import { STATUSES } from '../../../../../src/store/node/membership/swim/record.ts';
-import type { MemberChange } from '../../../../../src/store/node/note.ts';
 
 /** A SWIM record as an object. */
 export interface RecordFields {

@@ -1,8 +1,8 @@
 import test from 'ava';
 import { memberRecordsToJson } from '../../../../../src/store/format/membership-json.ts';
+import { createTimerId } from '../../../../../src/store/node/core/timer.ts';
 import type { Message } from '../../../../../src/store/node/message.ts';
 import { LAN } from '../../../../../src/store/node/profiles.ts';
-import { createTimerId } from '../../../../../src/store/node/timer.ts';
 import { LoneNode } from '../../lone-node.ts';
 import { type Effect, kinds, sends } from '../../recorded-effects.ts';
 import { records } from './records.ts';

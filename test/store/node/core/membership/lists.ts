@@ -1,11 +1,11 @@
-import { type NodeId, nodeId } from '../../../../src/base/model/ids.ts';
-import { tick } from '../../../../src/base/model/time.ts';
-import type { HeartbeatList } from '../../../../src/store/node/membership/heartbeat-list.ts';
-import { createMemberRows, NO_NEWS } from '../../../../src/store/node/membership/heartbeat-list.ts';
-import { HeartbeatTable } from '../../../../src/store/node/membership/heartbeat-table.ts';
-import { DEFAULT_SEAT } from '../../../../src/store/node/membership/seat.ts';
-import type { MemberChange } from '../../../../src/store/node/note.ts';
-import { CLASSIC } from '../../../../src/store/node/profiles.ts';
+import { type NodeId, nodeId } from '../../../../../src/base/model/ids.ts';
+import { tick } from '../../../../../src/base/model/time.ts';
+import type { HeartbeatList } from '../../../../../src/store/node/core/membership/heartbeat-list.ts';
+import { createMemberRows, NO_NEWS } from '../../../../../src/store/node/core/membership/heartbeat-list.ts';
+import { HeartbeatTable } from '../../../../../src/store/node/core/membership/heartbeat-table.ts';
+import { DEFAULT_SEAT } from '../../../../../src/store/node/core/membership/seat.ts';
+import type { MemberChange } from '../../../../../src/store/node/core/note.ts';
+import { CLASSIC } from '../../../../../src/store/node/profiles.ts';
 
 /** One row of a heartbeat list: the newest heartbeat of a member, and when it was sent. */
 export interface Row {

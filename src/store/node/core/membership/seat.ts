@@ -1,5 +1,5 @@
-import { assert } from '../../../base/lib/assert.ts';
-import type { Brand } from '../../../base/lib/numbers.ts';
+import { assert } from '../../../../base/lib/assert.ts';
+import type { Brand } from '../../../../base/lib/numbers.ts';
 
 /**
  * What decides a member's share of the hash ring: its zone (failure domain) and its weight. They are packed

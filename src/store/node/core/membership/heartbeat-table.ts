@@ -1,9 +1,9 @@
-import { lowerBound } from '../../../base/lib/lower-bound.ts';
-import type { NodeId } from '../../../base/model/ids.ts';
-import { earliest, isAfter, type Tick } from '../../../base/model/time.ts';
-import { UNKNOWN_INCARNATION } from '../replication/target-incarnations.ts';
+import { lowerBound } from '../../../../base/lib/lower-bound.ts';
+import type { NodeId } from '../../../../base/model/ids.ts';
+import { earliest, isAfter, type Tick } from '../../../../base/model/time.ts';
+import { UNKNOWN_INCARNATION } from '../incarnation.ts';
 import type { RingMembers } from '../ring/ring-members.ts';
-import type { Settings } from '../settings.ts';
+import type { CoreSettings } from '../settings.ts';
 import type { Heartbeat, MembershipListener, MembershipView } from './detector.ts';
 import { WordAllocator } from './gossip-round.ts';
 import type { HeartbeatList, MemberRows } from './heartbeat-list.ts';
@@ -45,7 +45,7 @@ const REMOVED = 2;
  */
 export class HeartbeatTable implements MembershipView {
   readonly self: NodeId;
-  readonly #settings: Settings;
+  readonly #settings: CoreSettings;
   readonly #listener: MembershipListener;
   #memberRows: MemberRows;
   /** Each member's highest known heartbeat: a counter that the member increments every round. */
@@ -66,7 +66,7 @@ export class HeartbeatTable implements MembershipView {
   #selfRow: number;
   readonly #wordAllocator = new WordAllocator();
 
-  constructor(self: BootingNode, settings: Settings, listener: MembershipListener) {
+  constructor(self: BootingNode, settings: CoreSettings, listener: MembershipListener) {
     this.self = self.id;
     this.#settings = settings;
     this.#listener = listener;

@@ -1,5 +1,5 @@
-import { assert } from '../../../base/lib/assert.ts';
-import type { Key, NodeId } from '../../../base/model/ids.ts';
+import { assert } from '../../../../base/lib/assert.ts';
+import type { Key, NodeId } from '../../../../base/model/ids.ts';
 import { getZone } from '../membership/seat.ts';
 import { keyHigh, keyPosition } from './position.ts';
 import type { RingMembers } from './ring-members.ts';

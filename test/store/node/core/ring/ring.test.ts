@@ -1,11 +1,11 @@
 import test from 'ava';
 import * as fc from 'fast-check';
-import { InvariantError } from '../../../../src/base/lib/assert.ts';
-import { type Key, key, type NodeId } from '../../../../src/base/model/ids.ts';
-import { keyPosition, tokenPosition } from '../../../../src/store/node/ring/position.ts';
-import { Ring } from '../../../../src/store/node/ring/ring.ts';
-import { anyText } from '../../../base/lib/any-text.ts';
-import { plainMembers } from '../plain-members.ts';
+import { InvariantError } from '../../../../../src/base/lib/assert.ts';
+import { type Key, key, type NodeId } from '../../../../../src/base/model/ids.ts';
+import { keyPosition, tokenPosition } from '../../../../../src/store/node/core/ring/position.ts';
+import { Ring } from '../../../../../src/store/node/core/ring/ring.ts';
+import { anyText } from '../../../../base/lib/any-text.ts';
+import { plainMembers } from '../../plain-members.ts';
 
 const members = fc.uniqueArray(fc.integer({ min: 1, max: 2 ** 31 - 1 }), { minLength: 1, maxLength: 30 });
 const keys = anyText.map(key);

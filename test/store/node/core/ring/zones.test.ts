@@ -1,11 +1,11 @@
 import test from 'ava';
 import * as fc from 'fast-check';
-import { key } from '../../../../src/base/model/ids.ts';
-import { getWeight, getZone, packSeat } from '../../../../src/store/node/membership/seat.ts';
-import { Ring } from '../../../../src/store/node/ring/ring.ts';
-import type { RingMembers } from '../../../../src/store/node/ring/ring-members.ts';
-import { anyText } from '../../../base/lib/any-text.ts';
-import { plainMembers } from '../plain-members.ts';
+import { key } from '../../../../../src/base/model/ids.ts';
+import { getWeight, getZone, packSeat } from '../../../../../src/store/node/core/membership/seat.ts';
+import { Ring } from '../../../../../src/store/node/core/ring/ring.ts';
+import type { RingMembers } from '../../../../../src/store/node/core/ring/ring-members.ts';
+import { anyText } from '../../../../base/lib/any-text.ts';
+import { plainMembers } from '../../plain-members.ts';
 
 interface Seated {
   readonly id: number;

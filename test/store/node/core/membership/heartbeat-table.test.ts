@@ -1,11 +1,11 @@
 import test from 'ava';
 import * as fc from 'fast-check';
-import { nodeId } from '../../../../src/base/model/ids.ts';
-import { tick } from '../../../../src/base/model/time.ts';
-import { NO_NEWS } from '../../../../src/store/node/membership/heartbeat-list.ts';
-import { HeartbeatTable } from '../../../../src/store/node/membership/heartbeat-table.ts';
-import { DEFAULT_SEAT } from '../../../../src/store/node/membership/seat.ts';
-import { CLASSIC } from '../../../../src/store/node/profiles.ts';
+import { nodeId } from '../../../../../src/base/model/ids.ts';
+import { tick } from '../../../../../src/base/model/time.ts';
+import { NO_NEWS } from '../../../../../src/store/node/core/membership/heartbeat-list.ts';
+import { HeartbeatTable } from '../../../../../src/store/node/core/membership/heartbeat-table.ts';
+import { DEFAULT_SEAT } from '../../../../../src/store/node/core/membership/seat.ts';
+import { CLASSIC } from '../../../../../src/store/node/profiles.ts';
 import { createList, RecordedTable, type Row } from './lists.ts';
 
 const TREMOVE = 20;

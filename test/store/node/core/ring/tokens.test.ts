@@ -1,9 +1,9 @@
 import test from 'ava';
-import { nodeId } from '../../../../src/base/model/ids.ts';
-import { tokenPosition } from '../../../../src/store/node/ring/position.ts';
-import { RingCache } from '../../../../src/store/node/ring/ring-cache.ts';
-import { placeTokens } from '../../../../src/store/node/ring/tokens.ts';
-import { plainMembers } from '../plain-members.ts';
+import { nodeId } from '../../../../../src/base/model/ids.ts';
+import { tokenPosition } from '../../../../../src/store/node/core/ring/position.ts';
+import { RingCache } from '../../../../../src/store/node/core/ring/ring-cache.ts';
+import { placeTokens } from '../../../../../src/store/node/core/ring/tokens.ts';
+import { plainMembers } from '../../plain-members.ts';
 
 for (const [nodes, perNode] of [
   [0, 1],

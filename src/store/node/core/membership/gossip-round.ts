@@ -1,6 +1,6 @@
 /** Shared by the `heartbeat` and `waves` failure detectors: peer selection, and memory for messages. */
-import { type RandomStream, sampleBelow } from '../../../base/lib/random.ts';
-import type { NodeId } from '../../../base/model/ids.ts';
+import { type RandomStream, sampleBelow } from '../../../../base/lib/random.ts';
+import type { NodeId } from '../../../../base/model/ids.ts';
 
 /**
  * Picks `fanout` distinct peers uniformly at random for one gossip round, or all peers if there are fewer.

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../base/model/ids.ts';
+import type { NodeId } from '../../../../base/model/ids.ts';
 import { getWeight } from '../membership/seat.ts';
 import { type RingPosition, tokenPosition } from './position.ts';
 import type { RingMembers } from './ring-members.ts';

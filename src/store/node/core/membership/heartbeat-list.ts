@@ -1,5 +1,5 @@
-import { hashColumns } from '../../../base/lib/hash.ts';
-import type { Tick } from '../../../base/model/time.ts';
+import { hashColumns } from '../../../../base/lib/hash.ts';
+import type { Tick } from '../../../../base/model/time.ts';
 import { createDefaultSeats } from './seat.ts';
 
 /**

@@ -1,7 +1,7 @@
 import test from 'ava';
-import { nodeId } from '../../../../src/base/model/ids.ts';
-import { tick } from '../../../../src/base/model/time.ts';
-import { packSeat } from '../../../../src/store/node/membership/seat.ts';
+import { nodeId } from '../../../../../src/base/model/ids.ts';
+import { tick } from '../../../../../src/base/model/time.ts';
+import { packSeat } from '../../../../../src/store/node/core/membership/seat.ts';
 import { RecordedTable } from './lists.ts';
 
 const SEAT = packSeat(3, 2);

@@ -1,5 +1,5 @@
-import type { NodeId } from '../../../../src/base/model/ids.ts';
-import { tokenPosition } from '../../../../src/store/node/ring/position.ts';
+import type { NodeId } from '../../../../../src/base/model/ids.ts';
+import { tokenPosition } from '../../../../../src/store/node/core/ring/position.ts';
 
 /** An arc of the ring as a share of the whole, with the replicas of all keys in it. */
 export interface Arc {

@@ -1,6 +1,6 @@
-import { createPrefixedHash, finishHash, hashText, mixHash } from '../../../base/lib/hash.ts';
-import type { Key, NodeId } from '../../../base/model/ids.ts';
-import { isReserved, RESERVED_PREFIX } from '../../../base/model/reserved-keys.ts';
+import { createPrefixedHash, finishHash, hashText, mixHash } from '../../../../base/lib/hash.ts';
+import type { Key, NodeId } from '../../../../base/model/ids.ts';
+import { isReserved, RESERVED_PREFIX } from '../../../../base/model/reserved-keys.ts';
 
 /**
  * A 64-bit position on the consistent-hash ring, split into two unsigned 32-bit halves because JavaScript

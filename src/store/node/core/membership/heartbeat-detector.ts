@@ -1,12 +1,14 @@
-import { drawBelow } from '../../../base/lib/random.ts';
-import type { NodeId } from '../../../base/model/ids.ts';
-import type { Tick } from '../../../base/model/time.ts';
-import type { Effects } from '../effect.ts';
+import { unreachable } from '../../../../base/lib/assert.ts';
+import { drawBelow } from '../../../../base/lib/random.ts';
+import type { NodeId } from '../../../../base/model/ids.ts';
+import type { Tick } from '../../../../base/model/time.ts';
+import type { CoreEffects } from '../effect.ts';
 import { GOSSIP_TIMER } from '../timer.ts';
 import type { DetectorOptions, FailureDetector, MembershipListener } from './detector.ts';
 import { drawPeers } from './gossip-round.ts';
 import type { HeartbeatList } from './heartbeat-list.ts';
 import { HeartbeatTable } from './heartbeat-table.ts';
+import type { HeartbeatMessage } from './membership-message.ts';
 import { type MembershipMessage, withClusterName } from './membership-message.ts';
 import { DEFAULT_SEAT } from './seat.ts';
 
@@ -32,11 +34,11 @@ export class HeartbeatDetector implements FailureDetector {
     this.view = new HeartbeatTable({ ...options, now }, options.settings, listener);
   }
 
-  start(isAdmitted: boolean, now: Tick, effects: Effects): void {
+  start(isAdmitted: boolean, now: Tick, effects: CoreEffects): void {
     if (isAdmitted) this.#startGossip(now, effects);
   }
 
-  requestMembers(introducer: NodeId, now: Tick, effects: Effects): void {
+  requestMembers(introducer: NodeId, now: Tick, effects: CoreEffects): void {
     const { incarnation, seat } = this.#options;
     // Increment the heartbeat on each attempt, so that the introducer does not ignore a retry as old news.
     const heartbeat = this.view.incrementHeartbeat(now);
@@ -45,7 +47,7 @@ export class HeartbeatDetector implements FailureDetector {
     effects.send(introducer, this.#withCluster(seat === DEFAULT_SEAT ? message : { ...message, seat }));
   }
 
-  receive(from: NodeId, message: MembershipMessage, now: Tick, effects: Effects): void {
+  receive(from: NodeId, message: HeartbeatMessage, now: Tick, effects: CoreEffects): void {
     switch (message.kind) {
       case 'join':
         this.view.recordHeartbeat(from, message.incarnation, message.seat ?? DEFAULT_SEAT, message.beat, now);
@@ -60,12 +62,12 @@ export class HeartbeatDetector implements FailureDetector {
       case 'gossip':
         return this.view.merge(message.members, now);
       default:
-      // The remaining kinds belong to the other detectors.
+        return unreachable(message);
     }
   }
 
   /** Runs one gossip round. This detector has only one timer. */
-  onTimer(_instance: number, now: Tick, effects: Effects): void {
+  onTimer(_instance: number, now: Tick, effects: CoreEffects): void {
     const { settings, random } = this.#options;
     this.#round += 1;
     const message = this.#withCluster({ kind: 'gossip', members: this.#advanceAndListHeartbeats(now) });
@@ -90,7 +92,7 @@ export class HeartbeatDetector implements FailureDetector {
   }
 
   /** Every few rounds, also gossips to a random removed member, in case it is reachable again. */
-  #contactRemovedMember(message: MembershipMessage, effects: Effects): void {
+  #contactRemovedMember(message: MembershipMessage, effects: CoreEffects): void {
     const { random, settings } = this.#options;
     const round = this.#round;
     if (settings.knockEveryRounds === 0 || round % settings.knockEveryRounds !== 0) return;
@@ -100,7 +102,7 @@ export class HeartbeatDetector implements FailureDetector {
   }
 
   /** Starts the gossip rounds. A no-op if they are already running. */
-  #startGossip(now: Tick, effects: Effects): void {
+  #startGossip(now: Tick, effects: CoreEffects): void {
     if (this.#isGossiping) return;
     this.#isGossiping = true;
     this.#nextRoundAt = now + this.#options.settings.gossipIntervalTicks;
@@ -109,7 +111,7 @@ export class HeartbeatDetector implements FailureDetector {
   }
 
   /** Gossips to all members at once after a restart, so that they address requests to the new incarnation. */
-  #announceRestart(now: Tick, effects: Effects): void {
+  #announceRestart(now: Tick, effects: CoreEffects): void {
     const message = this.#withCluster({ kind: 'gossip', members: this.#advanceAndListHeartbeats(now) });
     effects.sendAll([...this.view.others()] as NodeId[], message);
   }

@@ -1,7 +1,7 @@
-import { drawBelow, type RandomStream } from '../../../base/lib/random.ts';
-import type { NodeId } from '../../../base/model/ids.ts';
-import { type Ticks, ticks } from '../../../base/model/time.ts';
-import type { Settings } from '../settings.ts';
+import { drawBelow, type RandomStream } from '../../../../base/lib/random.ts';
+import type { NodeId } from '../../../../base/model/ids.ts';
+import { type Ticks, ticks } from '../../../../base/model/time.ts';
+import type { CoreSettings } from '../settings.ts';
 
 // These purposes keep the random numbers independent of others from the same stream.
 const FIRST_INTRODUCER_DRAW = 2;
@@ -23,12 +23,12 @@ interface JoinAttempt {
  */
 export class IntroducerSchedule {
   readonly #contacts: readonly NodeId[];
-  readonly #settings: Settings;
+  readonly #settings: CoreSettings;
   readonly #random: RandomStream;
   #attemptCount = 0;
 
   /** @param contacts the distinct nodes to ask, excluding this node */
-  constructor(contacts: readonly NodeId[], settings: Settings, random: RandomStream) {
+  constructor(contacts: readonly NodeId[], settings: CoreSettings, random: RandomStream) {
     this.#contacts = contacts;
     this.#settings = settings;
     this.#random = random;

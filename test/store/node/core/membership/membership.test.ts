@@ -1,12 +1,12 @@
 import test from 'ava';
-import { nodeId } from '../../../../src/base/model/ids.ts';
-import { tick } from '../../../../src/base/model/time.ts';
-import { CLASSIC, DRILL } from '../../../../src/store/node/profiles.ts';
-import { createTimerId } from '../../../../src/store/node/timer.ts';
-import { chiSquare } from '../../../base/lib/chi-square.ts';
-import { hashArrays } from '../freeze.ts';
-import { createIntroducer, LoneNode } from '../lone-node.ts';
-import { type Effect, kinds, sends } from '../recorded-effects.ts';
+import { nodeId } from '../../../../../src/base/model/ids.ts';
+import { tick } from '../../../../../src/base/model/time.ts';
+import { createTimerId } from '../../../../../src/store/node/core/timer.ts';
+import { CLASSIC, DRILL } from '../../../../../src/store/node/profiles.ts';
+import { chiSquare } from '../../../../base/lib/chi-square.ts';
+import { hashArrays } from '../../freeze.ts';
+import { createIntroducer, LoneNode } from '../../lone-node.ts';
+import { type Effect, kinds, sends } from '../../recorded-effects.ts';
 import { createList, getRows } from './lists.ts';
 
 const JOIN = createTimerId('join');

@@ -1,9 +1,9 @@
 import test from 'ava';
-import { compareText } from '../../../../src/base/lib/order.ts';
-import { key, nodeId } from '../../../../src/base/model/ids.ts';
-import { keyPosition } from '../../../../src/store/node/ring/position.ts';
-import { Ring } from '../../../../src/store/node/ring/ring.ts';
-import { plainMembers } from '../plain-members.ts';
+import { compareText } from '../../../../../src/base/lib/order.ts';
+import { key, nodeId } from '../../../../../src/base/model/ids.ts';
+import { keyPosition } from '../../../../../src/store/node/core/ring/position.ts';
+import { Ring } from '../../../../../src/store/node/core/ring/ring.ts';
+import { plainMembers } from '../../plain-members.ts';
 import { type Arc, arcsOf, fullest, loads } from './shares.ts';
 
 const TOKENS = 256;

@@ -1,8 +1,8 @@
 import test from 'ava';
-import { openStream } from '../../../../src/base/lib/random.ts';
-import { nodeId } from '../../../../src/base/model/ids.ts';
-import { IntroducerSchedule } from '../../../../src/store/node/membership/introducer-schedule.ts';
-import { LAN } from '../../../../src/store/node/profiles.ts';
+import { openStream } from '../../../../../src/base/lib/random.ts';
+import { nodeId } from '../../../../../src/base/model/ids.ts';
+import { IntroducerSchedule } from '../../../../../src/store/node/core/membership/introducer-schedule.ts';
+import { LAN } from '../../../../../src/store/node/profiles.ts';
 
 const contacts = [1, 2, 3].map(nodeId);
 

@@ -1,11 +1,11 @@
-import type { RandomStream } from '../../../base/lib/random.ts';
-import type { NodeId } from '../../../base/model/ids.ts';
-import type { Tick } from '../../../base/model/time.ts';
-import type { Effects } from '../effect.ts';
+import type { RandomStream } from '../../../../base/lib/random.ts';
+import type { NodeId } from '../../../../base/model/ids.ts';
+import type { Tick } from '../../../../base/model/time.ts';
+import type { CoreEffects } from '../effect.ts';
 import type { MemberChange } from '../note.ts';
 import type { RingMembers } from '../ring/ring-members.ts';
-import type { Settings } from '../settings.ts';
-import type { MembershipMessage } from './membership-message.ts';
+import type { CoreSettings } from '../settings.ts';
+import type { HeartbeatMessage } from './membership-message.ts';
 import type { Seat } from './seat.ts';
 
 /** Called once for each change of a member's status, after the view has been updated. */
@@ -48,7 +48,7 @@ export interface Heartbeat {
   readonly ageTicks: number;
 }
 
-export interface DetectorOptions {
+export interface DetectorOptions<Settings = CoreSettings> {
   readonly id: NodeId;
   /** This node's boot count. */
   readonly incarnation: number;
@@ -63,16 +63,16 @@ export interface DetectorOptions {
 }
 
 /**
- * The interface of the three failure detectors (`heartbeat`, `waves` and `swim`). `Membership` drives the
- * detector, and passes it only messages from the same cluster. Its timers must use the purpose `gossip`.
+ * A failure detector: `HeartbeatDetector`, or one that is handed in. `Membership` drives the detector, and passes it
+ * only messages from the same cluster. Its timers must use the purpose `gossip`.
  */
 export interface FailureDetector {
   readonly view: MembershipView;
   /** @param isAdmitted true if the node need not wait for an introducer: it is one, or remembers members */
-  start(isAdmitted: boolean, now: Tick, effects: Effects): void;
-  /** Asks a node to admit this one and send its members. The reply is `joined`, `exchanged` or `waves`. */
-  requestMembers(introducer: NodeId, now: Tick, effects: Effects): void;
-  receive(from: NodeId, message: MembershipMessage, now: Tick, effects: Effects): void;
+  start(isAdmitted: boolean, now: Tick, effects: CoreEffects): void;
+  /** Asks a node to admit this one and send its members. */
+  requestMembers(introducer: NodeId, now: Tick, effects: CoreEffects): void;
+  receive(from: NodeId, message: HeartbeatMessage, now: Tick, effects: CoreEffects): void;
   /** Called when one of the detector's timers fires. `instance` identifies the timer. */
-  onTimer(instance: number, now: Tick, effects: Effects): void;
+  onTimer(instance: number, now: Tick, effects: CoreEffects): void;
 }
