@@ -210,3 +210,13 @@ test('a spare replica is asked if the others are late, and the read then has the
   late.node.elapse(TIMEOUT);
   t.deepEqual(replies(late.node.elapse(TIMEOUT)), [{ kind: 'failed', reason: 'unavailable' }]);
 });
+
+test('with judgeByQuorum, replicas without a record let a create go on, also where they do not count for a read', (t) => {
+  const node = createIntroducer(6, { ...CLASSIC, judgeByQuorum: true });
+  const key = node.findKey((replicas) => !replicas.includes(nodeId(1)));
+  const [first = 0, second = 0] = node.node.getReplicas(key);
+  const absent: Message = { kind: 'fetched', request: REQUEST, record: undefined };
+  node.request(REQUEST, { kind: 'create', key, value: 'a' });
+  node.receive(first, absent);
+  t.deepEqual(kinds(node.receive(second, absent)), ['replicate', 'replicate', 'replicate']);
+});
