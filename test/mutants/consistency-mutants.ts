@@ -111,8 +111,8 @@ export const CONSISTENCY_MUTANTS: readonly Mutant[] = [
   {
     name: 'ballot-short-by-one',
     file: 'src/store/node/replication/consensus-register.ts',
-    find: "buildQuorum(view, proposal.operation.key, 'majority')",
-    replace: "buildQuorum(view, proposal.operation.key, 'one')",
+    find: "view.getQuorum(proposal.operation.key, 'majority')",
+    replace: "view.getQuorum(proposal.operation.key, 'one')",
     breaks: 'a ballot is won without a majority',
   },
   {
@@ -127,8 +127,8 @@ export const CONSISTENCY_MUTANTS: readonly Mutant[] = [
   {
     name: 'atomic-majority-short-by-one',
     file: 'src/store/node/replication/atomic-register.ts',
-    find: "buildQuorum(this.#view, key, 'majority')",
-    replace: "buildQuorum(this.#view, key, 'one')",
+    find: "this.#view.getQuorum(key, 'majority')",
+    replace: "this.#view.getQuorum(key, 'one')",
     breaks: 'atomic reads and puts are done without a majority',
   },
   {

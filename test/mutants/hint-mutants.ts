@@ -4,8 +4,8 @@ import type { Mutant } from './mutant.ts';
 export const HINT_MUTANTS: readonly Mutant[] = [
   {
     name: 'hint-counted',
-    file: 'src/store/node/replication/hint-sender.ts',
-    find: 'return this.#settings.countHints || operation.sloppy === true;',
+    file: 'src/store/node/replication/hinted-write.ts',
+    find: 'return this.host.settings.countHints || this.operation.sloppy === true;',
     replace: 'return true;',
     breaks: 'a hint counts towards the quorum of every write',
   },

@@ -1,6 +1,6 @@
 title: A write that one replica and two keepers have is acknowledged by nobody
 why: >-
-  src/store/node/replication/hint-sender.ts: what is kept for an absent replica is no copy of it, but for a write that asks to be sloppy
+  src/store/node/replication/hinted-write.ts: what is kept for an absent replica is no copy of it, but for a write that asks to be sloppy
 source: DeCandia et al., Dynamo, SOSP 2007, §4.6; Bailis et al., PBS, VLDB 2012
 seed: 1
 cluster: { nodes: 5 }

@@ -1,6 +1,6 @@
 title: A write that was not flushed costs no later one, where versions name the life of their writer
 why: >-
-  src/store/node/replication/version-clock.ts: a version is counter, writer and incarnation, and each start is another
+  src/store/node/core/coordinator/logical-clock.ts: a version is counter, writer and incarnation, and each start is another
   incarnation; an equal counter of an earlier life is another version, so it is stored or superseded, never taken
   for the same
 source: >-

@@ -1,6 +1,6 @@
 title: A slow clock loses no acknowledged write, where a version is above all that its coordinator has seen
 why: >-
-  src/store/node/replication/version-clock.ts: a counter is above every counter seen; the clock only helps and never
+  src/store/node/core/coordinator/logical-clock.ts: a counter is above every counter seen; the clock only helps and never
   decides
 source: Kingsbury, Jepsen, Riak and Cassandra, and The trouble with timestamps, 2013
 seed: 1

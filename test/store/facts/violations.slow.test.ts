@@ -4,7 +4,7 @@ import type { Key } from '../../../src/base/model/ids.ts';
 import { runTestcase } from '../../../src/runner/open/run-testcase.ts';
 import { runSeed } from '../../../src/runner/search/sweep/run-seed.ts';
 import { Ring } from '../../../src/store/node/core/ring/ring.ts';
-import { Stabilizer } from '../../../src/store/node/repair/stabilizer.ts';
+import { Stabilizer } from '../../../src/store/node/core/stabilizer/stabilizer.ts';
 import { RecordStore } from '../../../src/store/node/replication/record-store.ts';
 import { Replica } from '../../../src/store/node/replication/replica.ts';
 import { RingView } from '../../../src/store/node/ring/ring-view.ts';

@@ -2,8 +2,8 @@ import type { Key, NodeId, RequestId } from '../../../base/model/ids.ts';
 import type { Operation } from '../../../base/model/operation.ts';
 import type { StoredRecord } from '../../../base/model/record.ts';
 import type { Tick } from '../../../base/model/time.ts';
+import type { KeyQuorum } from '../core/ring/key-quorum.ts';
 import type { Message } from '../message.ts';
-import type { KeyQuorum } from '../replication/key-quorum.ts';
 import { QuorumPoll } from '../watch/quorum-poll.ts';
 
 /** The outcome of a successful `CacheQuery`. `record` is undefined if the quorum has no record of the key. */

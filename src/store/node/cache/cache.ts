@@ -5,11 +5,10 @@ import { isExpired, type StoredRecord } from '../../../base/model/record.ts';
 import { addTicks, type Tick, type Ticks } from '../../../base/model/time.ts';
 import { compareVersion } from '../../../base/model/version.ts';
 import type { WallClock } from '../clock/wall-clock.ts';
+import { replyToClient, toReadResult } from '../core/coordinator/client-reply.ts';
 import { createTimerId } from '../core/timer.ts';
 import type { Effects } from '../effect.ts';
 import type { Message } from '../message.ts';
-import { replyToClient, toReadResult } from '../replication/client-reply.ts';
-import { buildQuorum } from '../replication/key-quorum.ts';
 import { targetIncarnations } from '../replication/target-incarnations.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
@@ -258,7 +257,7 @@ export class Cache {
     effects: Effects,
   ): boolean {
     const { view, settings, incarnation } = this.#parts;
-    const keyQuorum = buildQuorum(view, key, 'majority');
+    const keyQuorum = view.getQuorum(key, 'majority');
     if (keyQuorum.isImpossible) return false;
     const cachedRecord = this.#copies.peek(key)?.record;
     const query = new CacheQuery({ request, key, requestedAt: now, keyQuorum, operation, cachedRecord });

@@ -16,3 +16,5 @@ export interface TargetIncarnations {
 
 /** Stands for a replica that this node has not heard from since startup. Real incarnations start at 1. */
 export const UNKNOWN_INCARNATION = 0;
+
+export const ANY_INCARNATION: TargetIncarnations = {};

@@ -6,7 +6,6 @@ import { compareVersion, type Version } from '../../../base/model/version.ts';
 import { createTimerId } from '../core/timer.ts';
 import type { Effects } from '../effect.ts';
 import type { Message } from '../message.ts';
-import { buildQuorum } from '../replication/key-quorum.ts';
 import type { RecordStore } from '../replication/record-store.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
@@ -68,10 +67,10 @@ export class KeyLister {
     effects: Effects,
   ): void {
     const members = [...this.#view.members] as NodeId[];
-    const { currentRing, quorum } = this.#view;
-    const settings = { replicas: this.#settings.replicas, quorum };
+    const { currentRing } = this.#view;
+    const settings = { replicas: this.#settings.replicas, quorum: this.#view.countNeeded('quorum') };
     const isJointQuorum = (key: Key, nodes: readonly NodeId[]): boolean =>
-      buildQuorum(this.#view, key, 'quorum').isReachedBy(nodes);
+      this.#view.getQuorum(key, 'quorum').isReachedBy(nodes);
     this.#pages.set(request, {
       ...progress,
       round: new PendingListing(

@@ -1,6 +1,7 @@
 import type { Key, NodeId } from '../../../base/model/ids.ts';
 import { type Tick, ticks } from '../../../base/model/time.ts';
 import { compareVersion, type KeyVersion, type Version } from '../../../base/model/version.ts';
+import { getKeysPerStep } from '../core/stabilizer/key-sweep.ts';
 import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
 import type { Message, SliceList, TreeHash } from '../message.ts';
@@ -12,11 +13,10 @@ import type { Settings } from '../settings.ts';
 import { TIMERS } from '../timer.ts';
 import { ComparisonRound } from './comparison-round.ts';
 import { FullMembership } from './full-membership.ts';
+import type { Handover } from './handover.ts';
 import { leafOfSlice, sliceOfLeaf } from './hash-tree.ts';
-import { getKeysPerStep } from './key-sweep.ts';
 import { PurgeFloors } from './purge-floors.ts';
 import { SharedTrees } from './shared-trees.ts';
-import type { Stabilizer } from './stabilizer.ts';
 import { type ComparisonResult, TombstonePurge } from './tombstone-purge.ts';
 
 /** A soft limit on the keys in a reply: slices are never split, and none is added beyond the limit. */
@@ -30,7 +30,7 @@ interface AntiEntropyParts {
   readonly log: WriteAheadLog;
   readonly store: RecordStore;
   readonly clock: VersionClock;
-  readonly stabilizer: Stabilizer;
+  readonly stabilizer: Handover;
   /** Returns the entries that have not been requested from any node recently, and marks them as requested. */
   readonly takeUnrequested: (entries: readonly KeyVersion[], now: Tick) => readonly KeyVersion[];
 }
@@ -57,7 +57,7 @@ export class AntiEntropy {
   readonly #store: RecordStore;
   readonly #log: WriteAheadLog;
   readonly #clock: VersionClock;
-  readonly #stabilizer: Stabilizer;
+  readonly #stabilizer: Handover;
   readonly #takeUnrequested: AntiEntropyParts['takeUnrequested'];
   /** One Merkle tree per peer, over the keys that both nodes own. */
   readonly #trees: SharedTrees;

@@ -9,7 +9,7 @@ import type { RecordStore } from '../replication/record-store.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import { TIMERS } from '../timer.ts';
-import type { Stabilizer } from './stabilizer.ts';
+import type { Handover } from './handover.ts';
 
 /**
  * Deletes values whose time to live has run out, even if nobody reads them. A replica writes a tombstone,
@@ -23,7 +23,7 @@ export class Expiry {
   readonly #self: NodeId;
   readonly #view: RingView;
   readonly #store: RecordStore;
-  readonly #stabilizer: Stabilizer;
+  readonly #stabilizer: Handover;
   readonly #repropose: Repropose;
   readonly #settings: Settings;
   readonly #clock: WallClock;
@@ -38,7 +38,7 @@ export class Expiry {
     settings: Settings,
     view: RingView,
     store: RecordStore,
-    stabilizer: Stabilizer,
+    stabilizer: Handover,
     repropose: Repropose,
     clock: WallClock,
   ) {

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../base/model/ids.ts';
+import type { ReplicaPlacement } from '../core/ring/ring.ts';
 import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
-import type { ReplicaPlacement } from '../ring/joint-ring.ts';
 import type { RingView } from '../ring/ring-view.ts';
 
 /**

@@ -1,5 +1,6 @@
 import type { Level, Operation } from '../../../base/model/operation.ts';
 import { hasCapacity } from '../cache/cache-settings.ts';
+import type { QuorumSize } from '../core/ring/member-ring.ts';
 import type { Settings } from '../settings.ts';
 
 /** The algorithm that executes an operation. */
@@ -22,9 +23,6 @@ export function chooseProtocol(operation: Operation, settings: Settings): Protoc
   if (level === 'linearizable') return kind === 'read' || kind === 'put' ? 'atomic' : 'consensus';
   return level === 'one' && kind === 'read' ? 'single' : 'quorum';
 }
-
-/** Which replicas must succeed: one, the configured quorum, or (atomic, consensus, caches) a majority. */
-export type QuorumSize = 'one' | 'quorum' | 'majority';
 
 /** Returns the quorum size for an operation at level `one` or `quorum`. */
 export function chooseQuorumSize(operation: Operation, settings: Settings): QuorumSize {

@@ -1,7 +1,7 @@
 import { recordAt, type StoredRecord } from '../../../base/model/record.ts';
 import type { Tick } from '../../../base/model/time.ts';
 import { compareVersion } from '../../../base/model/version.ts';
-import type { ReadReply } from './quorum.ts';
+import type { ReadReply } from '../core/coordinator/quorum-read.ts';
 
 /**
  * Returns the newest record among the replies, and whether all replies agree on it. An expired value is

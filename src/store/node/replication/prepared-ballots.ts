@@ -2,7 +2,7 @@ import type { Key, NodeId } from '../../../base/model/ids.ts';
 import type { StoredRecord } from '../../../base/model/record.ts';
 import type { Version } from '../../../base/model/version.ts';
 import type { TargetIncarnations } from '../core/incarnation.ts';
-import type { KeyQuorum } from './key-quorum.ts';
+import type { KeyQuorum } from '../core/ring/key-quorum.ts';
 
 /** A finished phase 1: a majority has promised `ballot` while it held `record`. */
 export interface PreparedBallot {

@@ -1,6 +1,7 @@
 import { NO_NODES, type NodeId } from '../../../base/model/ids.ts';
+import type { KeyQuorum } from '../core/ring/key-quorum.ts';
+import { RingQuorum } from '../core/ring/key-quorum.ts';
 import type { RingView } from '../ring/ring-view.ts';
-import type { KeyQuorum } from './key-quorum.ts';
 
 /**
  * Chooses the spare replicas of a quorum read, which are asked only if the others do not reply in time.
@@ -18,11 +19,10 @@ export class SpareReplicas {
   }
 
   /** Returns the replicas beyond those needed for a quorum, or none while a ring change is pending. */
-  choose({ ringQuorums }: KeyQuorum): readonly NodeId[] {
-    const [ringQuorum] = ringQuorums;
+  choose(ringQuorum: KeyQuorum): readonly NodeId[] {
     // During a ring change, a read needs a quorum in both rings. A replica that is spare in one may be needed
     // in the other, so all are asked at once.
-    if (ringQuorum === undefined || ringQuorums.length > 1) return NO_NODES;
+    if (!(ringQuorum instanceof RingQuorum)) return NO_NODES;
     const nearestFirst = this.#sortNearestFirst(ringQuorum.replicas);
     const isSuspected = (node: NodeId) => this.#view.isSuspected(node);
     const sorted = nearestFirst.some(isSuspected)

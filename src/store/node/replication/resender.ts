@@ -2,11 +2,11 @@ import { ChurnMap } from '../../../base/lib/churn-map.ts';
 import type { NodeId, RequestId } from '../../../base/model/ids.ts';
 import { addTicks, type Tick, ticks } from '../../../base/model/time.ts';
 import { compareVersion } from '../../../base/model/version.ts';
+import { isReplyToEarlierAttempt } from '../core/coordinator/quorum-write.ts';
 import type { Effects } from '../effect.ts';
 import type { Message } from '../message.ts';
 import type { Settings } from '../settings.ts';
 import { TIMERS } from '../timer.ts';
-import { isReplyToEarlierAttempt } from './write-reply.ts';
 
 /** A coordinator sends at most this many repeats to a replica that gives no prompt reply in between. */
 export const MAX_REPEATS = 64;

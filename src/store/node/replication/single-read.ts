@@ -2,13 +2,13 @@ import type { NodeId, RequestId } from '../../../base/model/ids.ts';
 import { type Operation, type OperationResult, UNAVAILABLE } from '../../../base/model/operation.ts';
 import { recordAt } from '../../../base/model/record.ts';
 import type { Tick, Ticks } from '../../../base/model/time.ts';
+import { replyToClient, toReadResult } from '../core/coordinator/client-reply.ts';
+import type { ClientRequest } from '../core/coordinator/client-request.ts';
 import { createTimerId } from '../core/timer.ts';
 import type { Effects } from '../effect.ts';
 import type { Message } from '../message.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
-import { replyToClient, toReadResult } from './client-reply.ts';
-import type { ClientRequest } from './client-request.ts';
 import { sortForReading } from './read-order.ts';
 
 interface PendingRead extends ClientRequest {
@@ -58,7 +58,7 @@ export class SingleReads {
 
   #sortReplicas({ key }: Operation): readonly NodeId[] {
     // The replicas of a pending change may have no records yet.
-    const replicas = this.#view.getReplicaSets(key)[0]?.replicas ?? [];
+    const replicas = this.#view.getCurrentReplicas(key);
     return sortForReading(replicas, this.#id, (node) => this.#view.isSuspected(node));
   }
 

@@ -1,9 +1,7 @@
 import type { NodeId } from '../../../base/model/ids.ts';
 import type { TargetIncarnations } from '../core/incarnation.ts';
-import { UNKNOWN_INCARNATION } from '../core/incarnation.ts';
+import { ANY_INCARNATION, UNKNOWN_INCARNATION } from '../core/incarnation.ts';
 import type { Settings } from '../settings.ts';
-
-const ANY_INCARNATION: TargetIncarnations = {};
 
 /**
  * Returns targets for the latest known incarnations of `replicas`. A replica does not apply a write addressed

@@ -1,15 +1,6 @@
 import type { Key, NodeId } from '../../../base/model/ids.ts';
-import type { Ring } from '../core/ring/ring.ts';
-
-/** Maps keys to the nodes that store them. Implemented by `Ring` and `JointRing`. */
-export interface ReplicaPlacement {
-  /** Returns the number of the key's arc. All keys of an arc have the same replicas. */
-  findArc(key: Key): number;
-  /** Returns the replicas of a key for replication factor `count`, primary first. */
-  preferenceList(key: Key, count: number): readonly NodeId[];
-  /** Like `preferenceList`, but uncached. Used to look past the replicas, such as for hinted handoff. */
-  clockwise(key: Key, count: number): readonly NodeId[];
-}
+import type { KeyQuorum } from '../core/ring/key-quorum.ts';
+import type { ReplicaPlacement, Ring } from '../core/ring/ring.ts';
 
 /**
  * The placement during a ring change: a key belongs to its replicas in both the current ring and
@@ -46,6 +37,35 @@ export class JointRing implements ReplicaPlacement {
 
   clockwise(key: Key, count: number): readonly NodeId[] {
     return concatDistinct(this.current.clockwise(key, count), this.next.clockwise(key, count));
+  }
+}
+
+/**
+ * While a ring change is pending, an operation needs a quorum in both the current and the next ring, so that any two
+ * operations overlap in at least one of them.
+ * Sources: Ongaro and Ousterhout, Raft, 2014, §6 (joint consensus); Lynch and Shvartsman, RAMBO, 2002.
+ */
+export class JointQuorum implements KeyQuorum {
+  readonly replicas: readonly NodeId[];
+  readonly #current: KeyQuorum;
+  readonly #next: KeyQuorum;
+
+  constructor(current: KeyQuorum, next: KeyQuorum) {
+    this.replicas = concatDistinct(current.replicas, next.replicas);
+    this.#current = current;
+    this.#next = next;
+  }
+
+  isReachedBy(nodes: readonly NodeId[]): boolean {
+    return this.#current.isReachedBy(nodes) && this.#next.isReachedBy(nodes);
+  }
+
+  isImpossibleWithout(nodes: readonly NodeId[]): boolean {
+    return this.#current.isImpossibleWithout(nodes) || this.#next.isImpossibleWithout(nodes);
+  }
+
+  get isImpossible(): boolean {
+    return this.#current.isImpossible || this.#next.isImpossible;
   }
 }
 

@@ -1,6 +1,6 @@
 import type { Key, NodeId, RequestId } from '../../../base/model/ids.ts';
+import type { KeyQuorum } from '../core/ring/key-quorum.ts';
 import type { Effects } from '../effect.ts';
-import { buildQuorum, type KeyQuorum } from '../replication/key-quorum.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Peek, Peeked, PeekSource, PeekWindows } from './peek-windows.ts';
 import { countCharacters, FULL_REPLY_CHARACTERS } from './peek-windows.ts';
@@ -48,7 +48,7 @@ export class OpenPolls implements PeekSource {
     const poll = ++this.lastPoll;
     const replicas = new Set<NodeId>();
     for (const key of keys) {
-      const quorum = buildQuorum(this.#view, key, 'quorum');
+      const quorum = this.#view.getQuorum(key, 'quorum');
       const [unasked, silent] = [new Set(quorum.replicas), new Set(quorum.replicas)];
       const tally = new QuorumPoll([key], () => quorum);
       this.#keys.set(key, { poll, quorum, tally, unasked, silent, wasLeftOut: false, isOverdue: false });

@@ -1,7 +1,7 @@
 import type { Key, NodeId } from '../../../base/model/ids.ts';
 import type { StoredRecord } from '../../../base/model/record.ts';
 import { compareVersion, type Version } from '../../../base/model/version.ts';
-import type { KeyQuorum } from '../replication/key-quorum.ts';
+import type { KeyQuorum } from '../core/ring/key-quorum.ts';
 
 interface KeyPoll {
   readonly keyQuorum: KeyQuorum;

@@ -252,7 +252,8 @@ export class Watch {
     const missingMembers = [...view.members].filter((member) => !members.has(member as NodeId));
     if (missingMembers.length === 0) return members.size > 0;
     if (missingMembers.some((member) => view.isUp(member as NodeId))) return false;
-    const { currentRing: ring, quorum } = view;
+    const ring = view.currentRing;
+    const quorum = view.countNeeded('quorum');
     for (let arc = 0; arc < ring.arcCount; arc += 1) {
       const replicas = ring.preferenceListOfArc(arc, this.#settings.replicas);
       if (replicas.filter((replica) => members.has(replica)).length < quorum) return false;

@@ -2,13 +2,13 @@ import { must } from '../../../../src/base/lib/assert.ts';
 import { openStream } from '../../../../src/base/lib/random.ts';
 import { type Key, key, type NodeId, nodeId } from '../../../../src/base/model/ids.ts';
 import { tick } from '../../../../src/base/model/time.ts';
+import { getKeysPerStep } from '../../../../src/store/node/core/stabilizer/key-sweep.ts';
 import { createTimerId, type Timer } from '../../../../src/store/node/core/timer.ts';
 import type { Input } from '../../../../src/store/node/input.ts';
 import type { LogEntry } from '../../../../src/store/node/log-entry.ts';
 import type { Message } from '../../../../src/store/node/message.ts';
 import { Node } from '../../../../src/store/node/node.ts';
 import { DRILL } from '../../../../src/store/node/profiles.ts';
-import { getKeysPerStep } from '../../../../src/store/node/repair/key-sweep.ts';
 import type { Settings } from '../../../../src/store/node/settings.ts';
 import { RecordedEffects } from '../recorded-effects.ts';
 

@@ -1,6 +1,6 @@
 import test from 'ava';
 import { nodeId } from '../../../../src/base/model/ids.ts';
-import { planOffersAfterChange } from '../../../../src/store/node/repair/plan-offers.ts';
+import { planOffersAfterChange } from '../../../../src/store/node/core/stabilizer/plan-offers.ts';
 
 type Row = readonly [
   self: number,

@@ -5,6 +5,16 @@ import { keyHigh, keyPosition } from './position.ts';
 import type { RingMembers } from './ring-members.ts';
 import { findTokenAtOrAfter, mergeTokens, placeTokens, type Tokens } from './tokens.ts';
 
+/** Maps keys to the nodes that store them. */
+export interface ReplicaPlacement {
+  /** Returns the number of the key's arc. All keys of an arc have the same replicas. */
+  findArc(key: Key): number;
+  /** Returns the replicas of a key for replication factor `count`, primary first. */
+  preferenceList(key: Key, count: number): readonly NodeId[];
+  /** Like `preferenceList`, but uncached. Used to look past the replicas. */
+  clockwise(key: Key, count: number): readonly NodeId[];
+}
+
 /**
  * A consistent-hash ring. Each node has many tokens (virtual nodes) in [0, 2^64), and a key is stored on the
  * owners of the next tokens clockwise from its hash.
@@ -16,7 +26,7 @@ import { findTokenAtOrAfter, mergeTokens, placeTokens, type Tokens } from './tok
  * Sources: Karger et al., "Consistent hashing and random trees", STOC 1997; DeCandia et al., Dynamo, SOSP
  * 2007, §4.2, §6.2.
  */
-export class Ring {
+export class Ring implements ReplicaPlacement {
   readonly #members: RingMembers;
   readonly #tokensPerNode: number;
   readonly #tokens: Tokens;

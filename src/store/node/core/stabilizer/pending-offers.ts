@@ -1,9 +1,9 @@
-import { ChurnMap } from '../../../base/lib/churn-map.ts';
-import { compareText } from '../../../base/lib/order.ts';
-import type { Key, NodeId } from '../../../base/model/ids.ts';
-import type { StoredRecord } from '../../../base/model/record.ts';
-import type { Tick } from '../../../base/model/time.ts';
-import { compareVersion, type Version } from '../../../base/model/version.ts';
+import { ChurnMap } from '../../../../base/lib/churn-map.ts';
+import { compareText } from '../../../../base/lib/order.ts';
+import type { Key, NodeId } from '../../../../base/model/ids.ts';
+import type { StoredRecord } from '../../../../base/model/record.ts';
+import type { Tick } from '../../../../base/model/time.ts';
+import { compareVersion, type Version } from '../../../../base/model/version.ts';
 
 /** A large value counts as one more offer for each this many characters. */
 const CHARACTERS_PER_OFFER = 4_096;

@@ -1,14 +1,14 @@
-import type { Key, NodeId } from '../../../base/model/ids.ts';
-import type { Tick } from '../../../base/model/time.ts';
-import type { ReplicaPlacement } from '../ring/joint-ring.ts';
-import type { Settings } from '../settings.ts';
+import type { Key, NodeId } from '../../../../base/model/ids.ts';
+import type { Tick } from '../../../../base/model/time.ts';
+import type { ReplicaPlacement } from '../ring/ring.ts';
+import type { CoreSettings } from '../settings.ts';
 import type { OfferPlan } from './plan-offers.ts';
 
 /** Looking at a key costs less than offering it, so a step looks at this many keys for each offer it may make. */
 const KEYS_PER_OFFER = 4;
 
 /** Returns how many keys one step of a pass over all keys may look at, so that the node stays responsive. */
-export function getKeysPerStep({ offersAtOnce }: Pick<Settings, 'offersAtOnce'>): number {
+export function getKeysPerStep({ offersAtOnce }: Pick<CoreSettings, 'offersAtOnce'>): number {
   return KEYS_PER_OFFER * offersAtOnce;
 }
 

@@ -1,11 +1,11 @@
-import type { NodeId, RequestId } from '../../../base/model/ids.ts';
-import { type Operation, type OperationResult, writtenValue } from '../../../base/model/operation.ts';
-import type { StoredRecord } from '../../../base/model/record.ts';
-import type { Version } from '../../../base/model/version.ts';
-import type { Effects } from '../effect.ts';
-import type { Note } from '../note.ts';
+import type { NodeId, RequestId } from '../../../../base/model/ids.ts';
+import { type Operation, type OperationResult, writtenValue } from '../../../../base/model/operation.ts';
+import type { StoredRecord } from '../../../../base/model/record.ts';
+import type { Version } from '../../../../base/model/version.ts';
+import type { CoreEffects } from '../effect.ts';
+import type { CoreNote } from '../note.ts';
 
-type Decision = Extract<Note, { readonly kind: 'operation-decided' }>;
+type Decision = Extract<CoreNote, { readonly kind: 'operation-decided' }>;
 
 /** An operation whose result is known. */
 interface DecidedOperation {
@@ -35,7 +35,7 @@ export function replyToClient(
   decided: DecidedOperation,
   result: OperationResult,
   version: Version | undefined,
-  effects: Effects,
+  effects: CoreEffects,
 ): void {
   const success = result.kind === 'ok';
   const value = success ? result.value : writtenValue(decided.operation);
@@ -47,7 +47,7 @@ export function replyToClient(
 export function recordDecision(
   { request, operation, replicas, copies, cached, batchOf }: DecidedOperation,
   { success, value, version }: Pick<Decision, 'success' | 'value' | 'version'>,
-  effects: Effects,
+  effects: CoreEffects,
 ): void {
   const { kind: verb, key } = operation;
   const kind = 'operation-decided';

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../base/model/ids.ts';
+import type { NodeId } from '../../../../base/model/ids.ts';
 
 /**
  * The replicas to which `Stabilizer` should offer a key because of a ring change, and when. An offer names a
@@ -12,26 +12,6 @@ export interface OfferPlan {
 }
 
 const NO_OFFERS: OfferPlan = { targets: [], rank: 0 };
-
-/**
- * Plans the offers of node `self` for one key while a ring change is pending. If the key's replicas change at
- * all, it is offered to all of the new replicas, because each must confirm having it.
- */
-export function planOffersBeforeChange(
-  self: NodeId,
-  oldReplicas: readonly NodeId[],
-  newReplicas: readonly NodeId[],
-): OfferPlan {
-  const isMoved =
-    oldReplicas.length !== newReplicas.length ||
-    oldReplicas.some((replica) => !newReplicas.includes(replica));
-  // The old replicas go in their order of preference. Any other node goes after them all.
-  const rank = oldReplicas.indexOf(self);
-  return {
-    targets: isMoved ? newReplicas.filter((replica) => replica !== self) : [],
-    rank: rank === -1 ? oldReplicas.length : rank,
-  };
-}
 
 /**
  * Plans the offers of node `self` for a key whose replicas have changed. A node that is still a replica

@@ -1,9 +1,9 @@
-import type { RequestId } from '../../../base/model/ids.ts';
-import type { Operation } from '../../../base/model/operation.ts';
-import { type Tick, type Ticks, ticks } from '../../../base/model/time.ts';
-import type { Version } from '../../../base/model/version.ts';
-import { createTimerId } from '../core/timer.ts';
-import type { Effects } from '../effect.ts';
+import type { RequestId } from '../../../../base/model/ids.ts';
+import type { Operation } from '../../../../base/model/operation.ts';
+import { type Tick, type Ticks, ticks } from '../../../../base/model/time.ts';
+import type { Version } from '../../../../base/model/version.ts';
+import type { CoreEffects } from '../effect.ts';
+import { createTimerId } from '../timer.ts';
 
 /** A client operation together with its timing, as passed to the protocol that coordinates it. */
 export interface ClientRequest {
@@ -22,7 +22,7 @@ export interface ClientRequest {
 /** Restarts the timer of a request with its `extraTicks`. Returns false if they have been used up. */
 export function useExtraTicks(
   pending: { readonly request: RequestId; extraTicks: Ticks },
-  effects: Effects,
+  effects: CoreEffects,
 ): boolean {
   if (pending.extraTicks === 0) return false;
   effects.setTimer(createTimerId('operation', pending.request), pending.extraTicks);

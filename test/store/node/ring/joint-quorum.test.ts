@@ -1,21 +1,19 @@
 import test from 'ava';
 import { type NodeId, nodeId } from '../../../../src/base/model/ids.ts';
+import { type KeyQuorum, RingQuorum } from '../../../../src/store/node/core/ring/key-quorum.ts';
 import { majorityOfReplicas } from '../../../../src/store/node/ownership/owner-count.ts';
-import { KeyQuorum, type ReplyState } from '../../../../src/store/node/replication/key-quorum.ts';
+import { JointQuorum } from '../../../../src/store/node/ring/joint-ring.ts';
 
 /** Replicas of one key in one ring. */
-const part = (ids: readonly number[]) => ({
-  replicas: ids.map(nodeId),
-  needed: majorityOfReplicas(3, ids.length),
-});
+const part = (ids: readonly number[]) => new RingQuorum(ids.map(nodeId), majorityOfReplicas(3, ids.length));
 
-const electorate = (...rings: readonly (readonly number[])[]) => new KeyQuorum(rings.map(part));
+const electorate = (current: readonly number[], next?: readonly number[]): KeyQuorum =>
+  next === undefined ? part(current) : new JointQuorum(part(current), part(next));
 
 /** The decision if these replicas have succeeded, these are lost, and all others are silent. */
 function decide(by: KeyQuorum, succeeded: readonly NodeId[], lost: readonly NodeId[] = []) {
-  const stanceOf = (node: NodeId): ReplyState =>
-    succeeded.includes(node) ? 'success' : lost.includes(node) ? 'removed' : 'awaited';
-  return by.decide(by.replicas.map(stanceOf));
+  if (by.isReachedBy(succeeded)) return 'met';
+  return by.isImpossibleWithout(lost) ? 'impossible' : 'waiting';
 }
 
 /** All subsets of n1 … n6, as identities. */
@@ -72,9 +70,13 @@ test('during a ring change a quorum needs both rings, and is impossible if eithe
 test('a decision is reached, impossible or open according to the replies in each ring', (t) => {
   for (const after of RINGS) {
     const both = electorate([1, 2, 3], after);
+    const hasMajority = (ring: readonly number[], nodes: readonly number[]) =>
+      2 * ring.filter((node) => nodes.includes(node)).length > ring.length;
     for (const set of SETS) {
-      t.is(decide(both, set) === 'met', both.isReachedBy(set));
-      t.is(decide(both, [], set) === 'impossible', both.isImpossibleWithout(set));
+      const isReached = hasMajority([1, 2, 3], set) && hasMajority(after, set);
+      const others = both.replicas.filter((node) => !set.includes(node));
+      t.is(decide(both, set) === 'met', isReached);
+      t.is(decide(both, others, set) === 'impossible', !both.isReachedBy(others));
     }
   }
 });

@@ -1,7 +1,7 @@
 import test from 'ava';
-import { key, nodeId } from '../../../../src/base/model/ids.ts';
-import type { Tick } from '../../../../src/base/model/time.ts';
-import { PendingOffers } from '../../../../src/store/node/repair/pending-offers.ts';
+import { key, nodeId } from '../../../../../src/base/model/ids.ts';
+import type { Tick } from '../../../../../src/base/model/time.ts';
+import { PendingOffers } from '../../../../../src/store/node/core/stabilizer/pending-offers.ts';
 
 test('only new offers are checked while nothing has changed for the others', (t) => {
   const offers = new PendingOffers(1_024);

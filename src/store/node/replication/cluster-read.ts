@@ -1,0 +1,121 @@
+import type { NodeId } from '../../../base/model/ids.ts';
+import { NO_NODES } from '../../../base/model/ids.ts';
+import type { Operation } from '../../../base/model/operation.ts';
+import { writtenValue } from '../../../base/model/operation.ts';
+import type { StoredRecord } from '../../../base/model/record.ts';
+import { isNewer } from '../../../base/model/record.ts';
+import type { Tick } from '../../../base/model/time.ts';
+import { hasCapacity } from '../cache/cache-settings.ts';
+import { recordDecision } from '../core/coordinator/client-reply.ts';
+import type { OperationHost, QuorumOperation, QuorumReply } from '../core/coordinator/quorum-operation.ts';
+import { hasValue, QuorumRead } from '../core/coordinator/quorum-read.ts';
+import type { KeyQuorum } from '../core/ring/key-quorum.ts';
+import type { Effects } from '../effect.ts';
+import type { RingView } from '../ring/ring-view.ts';
+import type { Settings } from '../settings.ts';
+import { targetIncarnations } from './target-incarnations.ts';
+
+/** What the operations of a cluster need of their coordinator. */
+export interface ClusterHost extends OperationHost {
+  readonly settings: Settings;
+  readonly view: RingView;
+  readonly effects: Effects;
+  /** Returns the replicas that a read asks only if the others are slow. */
+  chooseSpares(keyQuorum: KeyQuorum): readonly NodeId[];
+  /** Replaces the read that has checked a precondition by its write. */
+  continueAsWrite(read: QuorumOperation, now: Tick): void;
+}
+
+/** The core's read, addressed to one incarnation of each replica. It asks spare replicas only if the others are not enough. */
+export class ClusterRead extends QuorumRead {
+  declare protected readonly host: ClusterHost;
+  #spares = NO_NODES;
+
+  override start(): void {
+    if (this.operation.kind === 'read') this.#spares = this.host.chooseSpares(this.keyQuorum);
+    super.start();
+  }
+
+  override restart(keyQuorum: KeyQuorum): void {
+    this.#spares = NO_NODES;
+    super.restart(keyQuorum);
+  }
+
+  override ask(): void {
+    const { replicas, host } = this;
+    const spares = this.#spares;
+    this.targets = targetIncarnations(replicas, host.view, host.settings);
+    super.ask(spares.length === 0 ? replicas : replicas.filter((replica) => !spares.includes(replica)));
+  }
+
+  override onTimer(now: Tick): void {
+    if (this.#spares.length === 0) return super.onTimer(now);
+    this.#askSpares();
+    this.setTimer(super.firstWaitTicks - this.host.settings.nextReplicaTicks);
+  }
+
+  protected override get firstWaitTicks(): number {
+    return this.#spares.length > 0 ? this.host.settings.nextReplicaTicks : super.firstWaitTicks;
+  }
+
+  protected override onQuorum(newest: StoredRecord | undefined): void {
+    // Eviction floors nearly always differ, and a plain miss must not write tombstones.
+    const isMiss = hasCapacity(this.host.settings) && !this.replies.some(({ record }) => hasValue(record));
+    super.onQuorum(isMiss ? undefined : newest);
+  }
+
+  protected override get isComplete(): boolean {
+    return this.awaitedCount <= this.#spares.length;
+  }
+
+  override finish(): void {
+    if (this.stage === 'asking') this.#askSpares();
+    else super.finish();
+  }
+
+  #askSpares(): void {
+    super.ask(this.#spares);
+    this.#spares = NO_NODES;
+  }
+}
+
+/** Whether the operation starts with a quorum read, to check that the key exists or is absent. */
+export function readsBeforeWrite({ kind }: Operation, settings: Settings): boolean {
+  return settings.judgeByQuorum && kind !== 'read' && kind !== 'put';
+}
+
+/** The first round of a create, update or delete. It becomes a write if the precondition holds. */
+export class ReadBeforeWrite extends ClusterRead {
+  override onReply(from: NodeId, reply: QuorumReply, now: Tick): void {
+    super.onReply(from, reply, now);
+    if (this.stage === 'asking' && this.hasQuorum) this.#decide(now);
+  }
+
+  /** Leaves the quorum to `#decide`, which knows the time. */
+  protected override advance(): void {
+    if (this.stage !== 'asking' || !this.hasQuorum) super.advance();
+  }
+
+  #decide(now: Tick): void {
+    const newest = this.findNewest();
+    const exists = hasValue(newest);
+    if (this.operation.kind === 'create' ? !exists : exists) return this.host.continueAsWrite(this, now);
+    // Store the tombstone before reporting the key missing, so that no later read returns the value.
+    if (newest?.value === null && this.replies.some(({ record }) => isNewer(newest, record))) {
+      this.repair(newest);
+      return this.advance();
+    }
+    this.close();
+    this.reply({ kind: 'failed', reason: exists ? 'exists' : 'not-found' });
+  }
+
+  protected override isCounted(): boolean {
+    return true;
+  }
+
+  protected override noteDecision(success: boolean): void {
+    const { request, operation, replicas } = this;
+    const outcome = { success, value: writtenValue(operation), version: undefined };
+    recordDecision({ request, operation, replicas, copies: 0 }, outcome, this.host.effects);
+  }
+}
