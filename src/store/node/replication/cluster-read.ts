@@ -30,9 +30,14 @@ export interface ClusterHost extends OperationHost {
 export class ClusterRead extends QuorumRead {
   declare protected readonly host: ClusterHost;
   #spares = NO_NODES;
+  /** Whether the timer is set for the spare replicas. It stays so if they are asked sooner, as in a new epoch. */
+  #isTimerEarly = false;
 
   override start(): void {
-    if (this.operation.kind === 'read') this.#spares = this.host.chooseSpares(this.keyQuorum);
+    const mayWait =
+      this.operation.kind === 'read' && this.host.settings.nextReplicaTicks < super.firstWaitTicks;
+    if (mayWait) this.#spares = this.host.chooseSpares(this.keyQuorum);
+    this.#isTimerEarly = this.#spares.length > 0;
     super.start();
   }
 
@@ -49,13 +54,14 @@ export class ClusterRead extends QuorumRead {
   }
 
   override onTimer(now: Tick): void {
-    if (this.#spares.length === 0) return super.onTimer(now);
+    if (!this.#isTimerEarly) return super.onTimer(now);
+    this.#isTimerEarly = false;
     this.#askSpares();
     this.setTimer(super.firstWaitTicks - this.host.settings.nextReplicaTicks);
   }
 
   protected override get firstWaitTicks(): number {
-    return this.#spares.length > 0 ? this.host.settings.nextReplicaTicks : super.firstWaitTicks;
+    return this.#isTimerEarly ? this.host.settings.nextReplicaTicks : super.firstWaitTicks;
   }
 
   protected override onQuorum(newest: StoredRecord | undefined): void {

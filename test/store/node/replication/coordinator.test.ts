@@ -1,10 +1,12 @@
 import test from 'ava';
-import { type Key, type NodeId, nodeId, requestId } from '../../../../src/base/model/ids.ts';
+import { type Key, type NodeId, nodeId, requestId, key as toKey } from '../../../../src/base/model/ids.ts';
 import type { StoredRecord } from '../../../../src/base/model/record.ts';
 import { createTimerId } from '../../../../src/store/node/core/timer.ts';
 import type { Message } from '../../../../src/store/node/message.ts';
-import { CLASSIC } from '../../../../src/store/node/profiles.ts';
+import { CLASSIC, DRILL } from '../../../../src/store/node/profiles.ts';
 import { createIntroducer, type LoneNode } from '../lone-node.ts';
+import { AgreedNode } from '../ownership/agreed-node.ts';
+import { epochOf } from '../ownership/epochs.ts';
 import { type Effect, kinds, replies, sends } from '../recorded-effects.ts';
 import { recordAt } from './records.ts';
 
@@ -174,8 +176,8 @@ test('a refusal by a replica with a newer record does not prove that it never ap
 });
 
 /** A coordinator of a read that asks no more replicas than necessary. */
-function sparing() {
-  const node = createIntroducer(6, { ...CLASSIC, readAsksAll: false });
+function sparing(nextReplicaTicks = CLASSIC.nextReplicaTicks) {
+  const node = createIntroducer(6, { ...CLASSIC, readAsksAll: false, nextReplicaTicks });
   const key = node.findKey((replicas) => !replicas.includes(nodeId(1)));
   const [first = 0, second = 0, spare = 0] = [...node.node.getReplicas(key)].sort((a, b) => a - b);
   const effects = node.request(REQUEST, { kind: 'read', key });
@@ -209,6 +211,34 @@ test('a spare replica is asked if the others are late, and the read then has the
   const late = sparing();
   late.node.elapse(TIMEOUT);
   t.deepEqual(replies(late.node.elapse(TIMEOUT)), [{ kind: 'failed', reason: 'unavailable' }]);
+});
+
+test('a read that has asked its spare replica early keeps its whole time-out', (t) => {
+  const { node, first, second, spare, hear } = sparing();
+  hear(first, undefined);
+  hear(second, recordAt(3));
+  t.like(node.elapse(TIMEOUT), [
+    { kind: 'set-timer', after: CLASSIC.operationTimeoutTicks - CLASSIC.nextReplicaTicks },
+  ]);
+  t.deepEqual(replies(hear(spare, recordAt(3))), [{ kind: 'ok', value: 'v3' }]);
+});
+
+test('a read with a spare replica keeps its whole time-out in a new epoch', (t) => {
+  const one = new AgreedNode([{ kind: 'epoch', epoch: epochOf(3, [1, 2, 3]), anew: false }], [1, 2, 3], {
+    readAsksAll: false,
+  });
+  const timer = createTimerId('operation', 1);
+  one.request({ kind: 'read', key: toKey('k') });
+  one.adopt(epochOf(4, [1, 2, 3], [1, 2, 3, 4]));
+  t.like(one.elapse(timer), [
+    { kind: 'set-timer', after: DRILL.operationTimeoutTicks - DRILL.nextReplicaTicks },
+  ]);
+  t.deepEqual(replies(one.elapse(timer)), [{ kind: 'failed', reason: 'unavailable' }]);
+});
+
+test('a read that has no time to wait for a spare replica asks all at once', (t) => {
+  const { effects } = sparing(CLASSIC.operationTimeoutTicks);
+  t.deepEqual(kinds(effects), ['set-timer', 'fetch', 'fetch', 'fetch']);
 });
 
 test('with judgeByQuorum, replicas without a record let a create go on, also where they do not count for a read', (t) => {
