@@ -11,5 +11,8 @@ test('the table of the parts of a node has exactly its messages and timers', (t)
   const readColumn = (index: number): string[] =>
     [...new Set(rows.flatMap((row) => row.split('|')[index]?.match(/[\w-]+/g) ?? []))].sort();
   t.deepEqual(readColumn(2), Object.keys(MESSAGES).sort());
-  t.deepEqual(readColumn(3), [...Object.keys(TIMERS), 'gossip', 'operation', 'register'].sort());
+  t.deepEqual(
+    readColumn(3),
+    [...Object.keys(TIMERS), 'join', 'stabilize', 'gossip', 'operation', 'register'].sort(),
+  );
 });

@@ -4,9 +4,9 @@ import type { Mutant } from './mutant.ts';
 export const DURABILITY_MUTANTS: readonly Mutant[] = [
   {
     name: 'acknowledged-before-durable',
-    file: 'src/store/node/durability/write-ahead-log.ts',
-    find: 'if (this.#unsyncedEntries.length === 0 || ',
-    replace: 'if (true || ',
+    file: 'src/store/node/core/replica/record-log.ts',
+    find: 'if (this.#unsyncedEntries.length === 0) ',
+    replace: 'if (true) ',
     breaks: 'a replica acknowledges a write before it is durable',
   },
   {
@@ -20,7 +20,7 @@ export const DURABILITY_MUTANTS: readonly Mutant[] = [
     name: 'snapshot-covers-the-unsynced',
     file: 'src/store/node/durability/write-ahead-log.ts',
     find: 'const upTo = this.durableLength;',
-    replace: 'const upTo = this.#nextIndex;',
+    replace: 'const upTo = this.nextIndex;',
     breaks: 'a snapshot replaces entries that it does not contain',
   },
   {
@@ -39,16 +39,16 @@ export const DURABILITY_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'restarts-not-fenced',
-    file: 'src/store/node/message-router.ts',
-    find: '(findTargetIncarnation(targets, this.#id) ?? this.#incarnation) === this.#incarnation',
-    replace: 'true',
+    file: 'src/store/node/replication/guarded-replica.ts',
+    find: 'findTargetIncarnation(message, id) ?? incarnation;',
+    replace: 'incarnation;',
     breaks: 'a replica judges a write that was addressed to its previous incarnation',
   },
   {
     name: 'refusal-not-remembered',
-    file: 'src/store/node/replication/replica.ts',
-    find: 'this.#refusals.find(record) ?? judgeWithPromises(message, knownVersions);',
-    replace: 'judgeWithPromises(message, knownVersions);',
+    file: 'src/store/node/core/replica/replica.ts',
+    find: 'this.#refusals.find(record) ?? this.judge(',
+    replace: 'this.judge(',
     breaks: 'a replica applies the duplicate of a write that it has refused',
   },
   {

@@ -97,9 +97,9 @@ export const PURGE_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'purged-value-confirmed',
-    file: 'src/store/node/replication/replica.ts',
-    find: 'if (wasDeleted && isReadRepair && record.value !== null) return [];',
-    replace: '',
+    file: 'src/store/node/replication/cluster-replica.ts',
+    find: 'if (!records.some((record) => this.#wasDeleted(record))) super',
+    replace: 'super',
     breaks: 'a replica confirms the read repair of a purged value',
   },
   {

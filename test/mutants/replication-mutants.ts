@@ -89,7 +89,7 @@ export const REPLICATION_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'superseded-is-applied',
-    file: 'src/store/node/replication/replica.ts',
+    file: 'src/store/node/core/replica/replica.ts',
     find: "return order > 0 ? 'applied' : 'superseded';",
     replace: "return 'applied';",
     breaks: 'a client’s older write replaces a newer one',
@@ -103,9 +103,9 @@ export const REPLICATION_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'older-copy-wins',
-    file: 'src/store/node/replication/replica.ts',
-    find: 'if (!isPurged && isNewer(record, storedRecord)) this.#store.put(record, effects);',
-    replace: 'if (!isPurged) this.#store.put(record, effects);',
+    file: 'src/store/node/core/replica/replica.ts',
+    find: 'return isNewer(record, this.store.getNewest(record.key));',
+    replace: 'return true;',
     breaks: 'a copy that comes late replaces what is newer',
   },
   {

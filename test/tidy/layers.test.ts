@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import test from 'ava';
-import { ARROWS, PACKAGES, RUNNER_FILES_THAT_IMPORT_STORE } from './folders.ts';
+import { ARROWS, CORE, PACKAGES, RUNNER_FILES_THAT_IMPORT_STORE } from './folders.ts';
 import { admits, importsOf, layerOffences } from './layers.ts';
 import { foldersIn } from './repository.ts';
 import { parse, sourceOf, sourcesUnder } from './sources.ts';
@@ -14,6 +14,15 @@ for (const folder of Object.keys(ARROWS)) {
     t.deepEqual(sourcesUnder(`src/${folder}`).flatMap(layerOffences), []);
   });
 }
+
+test(`the core has at most ${CORE.maxLines} lines`, (t) => {
+  const lineCount =
+    sourcesUnder(`src/${CORE.folder}`)
+      .map(({ text }) => text)
+      .join('')
+      .split('\n').length - 1;
+  t.true(lineCount > 0 && lineCount <= CORE.maxLines, `${lineCount} lines`);
+});
 
 test('every listed file of runner still imports store', (t) => {
   const importsStore = (file: string) =>
@@ -75,7 +84,7 @@ const violations: readonly (readonly [file: string, text: string, fault: RegExp]
   ['src/api/run.ts', "import { a } from '../cli/main.ts';", /api may not import cli/],
   ['src/runner/search/a.ts', "import { a } from '../../store/node/a.ts';", /no further file of runner/],
   [
-    'src/store/node/core/ring/ring.ts',
+    'src/store/node/ring/ring-view.ts',
     "import { a } from '../../../sim/trace/event.ts';",
     /may not import sim.trace/,
   ],
@@ -83,6 +92,11 @@ const violations: readonly (readonly [file: string, text: string, fault: RegExp]
     'src/store/server/a.ts',
     "const a = await import('../../sim/world/world.ts');",
     /may not import sim.world/,
+  ],
+  [
+    'src/store/node/core/a.ts',
+    "import type { A } from '../message.ts';",
+    /core may not import store.node.message/,
   ],
   ['src/store/node/node.ts', "import seedrandom from 'seedrandom';", /may not import seedrandom/],
   ['src/store/node/node.ts', "import { createHash } from 'node:crypto';", /may not import node:crypto/],

@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import ts from 'typescript';
-import { ARROWS, FORBIDDEN, PACKAGES, RUNNER_FILES_THAT_IMPORT_STORE } from './folders.ts';
+import { ARROWS, CORE, FORBIDDEN, PACKAGES, RUNNER_FILES_THAT_IMPORT_STORE } from './folders.ts';
 import { offence } from './offence.ts';
 
 /** The rules of `folders.ts` that the imports of one file of `src/` break. */
@@ -58,6 +58,8 @@ function relativeFault(file: string, target: string): string | undefined {
     !RUNNER_FILES_THAT_IMPORT_STORE.includes(posix.relative(home, file))
   )
     return 'no further file of runner may import store';
+  if (isUnder(file, CORE.folder) && other !== 'base' && !isUnder(target, CORE.folder))
+    return `the core may not import ${target}`;
   const isForbidden = FORBIDDEN.some(
     ({ from, to }) =>
       from.some((folder) => isUnder(file, folder)) && to.some((folder) => isUnder(target, folder)),

@@ -1,7 +1,7 @@
 import type { ClientInput } from '../../base/model/client-input.ts';
 import type { NodeId, RequestId } from '../../base/model/ids.ts';
 import type { Tick } from '../../base/model/time.ts';
-import type { Timer } from './core/timer.ts';
+import type { CoreInput } from './core/input.ts';
 import type { Message } from './message.ts';
 import type { RingAction } from './ownership/ring-action.ts';
 import type { RingChangeRequest } from './ownership/ring-change-request.ts';
@@ -11,13 +11,8 @@ import type { RingChangeRequest } from './ownership/ring-change-request.ts';
  * clock, which never runs backward.
  */
 export type Input =
-  /** The first input after each boot. */
-  | { readonly kind: 'started'; readonly now: Tick }
-  /** A message has arrived from another node. */
-  | { readonly kind: 'received'; readonly now: Tick; readonly from: NodeId; readonly message: Message }
-  /** A timer has fired. */
-  | { readonly kind: 'elapsed'; readonly now: Tick; readonly timer: Timer }
-  | (ClientInput & { readonly now: Tick })
+  | CoreInput<Message>
+  | (Exclude<ClientInput, { kind: 'requested' }> & { readonly now: Tick })
   /** Nobody waits for these reads and listings any longer. They get no reply. */
   | { readonly kind: 'cancelled'; readonly now: Tick; readonly requests: readonly RequestId[] }
   /** An operator requests a change of the ring. */
@@ -28,7 +23,5 @@ export type Input =
   | { readonly kind: 'predecessors-found'; readonly now: Tick; readonly nodes: readonly NodeId[] }
   /** The system clock has been set, and shows `now + offset` from here on. */
   | { readonly kind: 'clock-set'; readonly now: Tick; readonly offset: number }
-  /** All log entries up to and including `index` are durable. */
-  | { readonly kind: 'appended'; readonly now: Tick; readonly index: number }
   /** The snapshot that replaces all entries before index `upTo` is durable. */
   | { readonly kind: 'snapshotted'; readonly now: Tick; readonly upTo: number };

@@ -1,13 +1,11 @@
-import { createTimerId, JOIN_TIMER, STABILIZE_TIMER } from './core/timer.ts';
+import { createTimerId } from './core/timer.ts';
 
 /**
- * The timers of which a node has one each. The others are numbered: `gossip` by the failure detector, `operation` by
+ * The timers that the cluster's features have one each of. The others are numbered: `gossip` by the failure detector, `operation` by
  * request, and `register` by proposal. `timer-router.ts` says which part handles each.
  */
 export const TIMERS = {
-  join: JOIN_TIMER,
   ring: createTimerId('ring'),
-  stabilize: STABILIZE_TIMER,
   handOff: createTimerId('hand-off'),
   relearn: createTimerId('relearn'),
   compare: createTimerId('anti-entropy'),

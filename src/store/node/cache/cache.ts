@@ -35,7 +35,7 @@ export interface CacheParts {
   readonly wallClock: WallClock;
   readonly capacity: Pick<CapacityLimit, 'generation'> | undefined;
   /** Starts a normal read that bypasses the cache. */
-  readonly readUncached: (request: RequestId, operation: Operation, now: Tick, effects: Effects) => void;
+  readonly readUncached: (request: RequestId, operation: Operation, now: Tick) => void;
 }
 
 /**
@@ -279,7 +279,7 @@ export class Cache {
 
   #fallBackToNormalRead({ request, operation }: CacheQuery, now: Tick, effects: Effects): void {
     this.#removeQuery(request, effects);
-    if (operation !== undefined) this.#parts.readUncached(request, operation, now, effects);
+    if (operation !== undefined) this.#parts.readUncached(request, operation, now);
   }
 
   /** Asks the next live member by ID for its most recently read keys, in order to warm up the cache. */

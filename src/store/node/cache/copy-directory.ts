@@ -2,7 +2,7 @@ import type { Key, NodeId } from '../../../base/model/ids.ts';
 import type { StoredRecord } from '../../../base/model/record.ts';
 import type { Tick, Ticks } from '../../../base/model/time.ts';
 import { compareVersion, type Version } from '../../../base/model/version.ts';
-import type { Acknowledgement } from '../durability/write-ahead-log.ts';
+import type { NodeAcknowledgement } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
 import type { Message } from '../message.ts';
 import type { Settings } from '../settings.ts';
@@ -20,7 +20,7 @@ interface Revocation {
   /** The nodes that still have a lease, with its expiry by this node's clock. */
   readonly holders: Map<NodeId, Tick>;
   /** The replies about this key that are delayed until all leases have ended. */
-  readonly delayedReplies: Acknowledgement[];
+  readonly delayedReplies: NodeAcknowledgement[];
 }
 
 /**
@@ -38,7 +38,7 @@ interface Revocation {
  */
 export class CopyDirectory {
   readonly #settings: Settings;
-  readonly #send: (acknowledgement: Acknowledgement, effects: Effects) => void;
+  readonly #send: (acknowledgement: NodeAcknowledgement, effects: Effects) => void;
   /** For each key, the coordinators that have a copy and when it expires by this node's clock. */
   readonly #holders = new Map<Key, Map<NodeId, Tick>>();
   readonly #revocations = new Map<Key, Revocation>();
@@ -50,7 +50,7 @@ export class CopyDirectory {
     readonly settings: Settings;
     readonly incarnation: number;
     readonly now: Tick;
-    readonly send: (acknowledgement: Acknowledgement, effects: Effects) => void;
+    readonly send: (acknowledgement: NodeAcknowledgement, effects: Effects) => void;
   }) {
     this.#settings = options.settings;
     this.#send = options.send;
@@ -125,7 +125,7 @@ export class CopyDirectory {
   }
 
   /** Queues the reply and returns true if leases on any of its keys are being revoked. */
-  delayIfRevoking(acknowledgement: Acknowledgement): boolean {
+  delayIfRevoking(acknowledgement: NodeAcknowledgement): boolean {
     for (const key of acknowledgement.keys ?? []) {
       const revocation = this.#revocations.get(key);
       if (revocation === undefined) continue;

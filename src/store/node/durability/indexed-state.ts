@@ -1,12 +1,9 @@
-import { SortedTexts } from '../../../base/lib/sorted-texts.ts';
-import type { Key } from '../../../base/model/ids.ts';
 import { SliceIndex } from '../repair/slice-index.ts';
 import { MemoryEstimate } from '../replication/memory-estimate.ts';
 import { DurableState } from './durable-state.ts';
 
 /** A `DurableState` with the indexes over its records. Each is built at its first use, and then kept current. */
 export class IndexedState extends DurableState {
-  #sortedKeys: SortedTexts<Key> | undefined;
   #slices: SliceIndex | undefined;
   #memoryEstimate: MemoryEstimate | undefined;
 
@@ -15,24 +12,6 @@ export class IndexedState extends DurableState {
     this.getSortedKeys();
     this.getSlices();
     this.getMemoryBytes();
-  }
-
-  get hasSortedKeys(): boolean {
-    return this.#sortedKeys !== undefined;
-  }
-
-  getSortedKeys(): SortedTexts<Key> {
-    if (this.#sortedKeys !== undefined) return this.#sortedKeys;
-    const sortedKeys = new SortedTexts(this.records.keys());
-    this.addListener(
-      (key, before, after) => {
-        if (after === undefined) sortedKeys.delete(key);
-        else if (before === undefined) sortedKeys.add(key);
-      },
-      () => sortedKeys.clear(),
-    );
-    this.#sortedKeys = sortedKeys;
-    return sortedKeys;
   }
 
   getSlices(): SliceIndex {

@@ -1,6 +1,7 @@
 import { assert } from '../../../base/lib/assert.ts';
-import { Queue } from '../../../base/lib/queue.ts';
-import type { Key, NodeId } from '../../../base/model/ids.ts';
+import type { Key } from '../../../base/model/ids.ts';
+import type { Acknowledgement } from '../core/replica/record-log.ts';
+import { RecordLog } from '../core/replica/record-log.ts';
 import type { Effects } from '../effect.ts';
 import type { LogEntry, RecoveredLog } from '../log-entry.ts';
 import type { Message } from '../message.ts';
@@ -18,15 +19,7 @@ const ENTRY_BYTES = 500;
  */
 const BYTES_GROWTH = 1.5;
 
-/** A message that must not be sent until everything that the node has appended so far is durable. */
-export interface Acknowledgement {
-  readonly to: NodeId;
-  readonly message: Message;
-  /** Trace notes to record when the message is sent. */
-  readonly notes?: readonly Note[];
-  /** The keys whose records the message contains or confirms, if any. */
-  readonly keys?: readonly Key[];
-}
+export type NodeAcknowledgement = Acknowledgement<Message, Note>;
 
 type LogSettings = Pick<
   Settings,
@@ -34,40 +27,22 @@ type LogSettings = Pick<
 >;
 
 /**
- * The node's side of its write-ahead log. The driver does the actual disk I/O.
- *
- * 1. `append` passes an entry to the driver, and `sendWhenDurable` queues a message behind it.
- * 2. The driver syncs the entry and calls back through `markDurable`.
- * 3. The entry is applied to `state`, and the messages that were waiting for it are sent.
- *
- * Invariant: no acknowledgement is sent until all entries appended before it are durable.
+ * The core's log, for all kinds of entries, with batches of acknowledgements and with snapshots.
  *
  * A long log is compacted into a snapshot of `state`. The driver deletes the old entries only after the
  * snapshot is durable, so a crash cannot lose both.
  * Source: Ongaro and Ousterhout, Raft, ATC 2014, §7 (log compaction).
  */
-export class WriteAheadLog {
-  /** The result of applying all durable entries. */
-  readonly state: IndexedState;
+export class WriteAheadLog extends RecordLog<Message, Note, LogEntry> {
+  declare readonly state: IndexedState;
   /**
    * A hook that runs before each acknowledgement is sent. If it returns true, it must send the
    * acknowledgement itself later. Cache leases use it to delay replies.
    */
-  interceptAcknowledgement: ((acknowledgement: Acknowledgement) => boolean) | undefined;
+  interceptAcknowledgement: ((acknowledgement: NodeAcknowledgement) => boolean) | undefined;
   readonly #settings: LogSettings;
-  /** Entries that were appended but are not durable yet, in order. */
-  readonly #unsyncedEntries = new Queue<{
-    readonly entry: LogEntry;
-    readonly onDurable: (() => void) | undefined;
-  }>();
-  /** Acknowledgements waiting for the entry at `index` to become durable, in order. */
-  readonly #waitingAcknowledgements = new Queue<{
-    readonly index: number;
-    readonly acknowledgement: Acknowledgement;
-  }>();
   /** Acknowledgements that will be sent together; undefined outside a batch. */
-  #batch: Acknowledgement[] | undefined;
-  #nextIndex: number;
+  #batch: NodeAcknowledgement[] | undefined;
   #unsyncedBytes = 0;
   /** The number of durable entries on disk, including those in the snapshot. */
   #entryCount: number;
@@ -83,16 +58,10 @@ export class WriteAheadLog {
 
   /** @param replayed see `NodeOptions.replayed` */
   constructor(recovered: RecoveredLog, settings: LogSettings, replayed?: IndexedState) {
+    super(replayed ?? new IndexedState(settings.cellPrefix), recovered.nextIndex);
     this.#settings = settings;
-    this.state = replayed ?? new IndexedState(settings.cellPrefix);
     if (replayed === undefined) for (const entry of recovered.entries) this.state.apply(entry);
-    this.#nextIndex = recovered.nextIndex;
     this.#entryCount = recovered.entries.length;
-  }
-
-  /** The number of entries that ever became durable, which is also the index of the next entry to do so. */
-  get durableLength(): number {
-    return this.#nextIndex - this.#unsyncedEntries.length;
   }
 
   /** The estimated memory used by entries that are not durable yet. Grows while the disk is full or slow. */
@@ -100,25 +69,15 @@ export class WriteAheadLog {
     return this.#unsyncedBytes;
   }
 
-  /**
-   * Appends an entry. It is applied to `state` only once it is durable.
-   * @param onDurable called after the entry is applied, and before the acknowledgements waiting for it are
-   * sent
-   */
-  append(entry: LogEntry, effects: Effects, onDurable?: () => void): void {
-    const index = this.#nextIndex;
-    this.#nextIndex += 1;
-    this.#unsyncedEntries.push({ entry, onDurable });
+  override append(entry: LogEntry, effects: Effects, onDurable?: () => void): void {
     this.#unsyncedBytes += estimateBytes(entry);
-    effects.append(index, entry);
+    super.append(entry, effects, onDurable);
   }
 
-  /** Sends the message now, or as soon as everything appended before is durable. */
-  sendWhenDurable(acknowledgement: Acknowledgement, effects: Effects): void {
+  override sendWhenDurable(acknowledgement: NodeAcknowledgement, effects: Effects): void {
     if (this.#batch !== undefined) this.#batch.push(acknowledgement);
-    else if (this.#unsyncedEntries.length === 0 || !this.#settings.acknowledgeDurable)
-      this.sendWithoutSync(acknowledgement, effects);
-    else this.#waitingAcknowledgements.push({ index: this.#nextIndex - 1, acknowledgement });
+    else if (this.#settings.acknowledgeDurable) super.sendWhenDurable(acknowledgement, effects);
+    else this.sendWithoutSync(acknowledgement, effects);
   }
 
   /** Collects acknowledgements until `endBatch`, which sends each receiver one message. */
@@ -145,22 +104,15 @@ export class WriteAheadLog {
     });
   }
 
-  /** Called when the disk reports that all entries up to and including `index` are durable. */
-  markDurable(index: number, effects: Effects): void {
-    for (let entryIndex = this.durableLength; entryIndex <= index; entryIndex += 1) {
-      const next = this.#unsyncedEntries.shift();
-      if (next === undefined) break;
-      this.#unsyncedBytes -= estimateBytes(next.entry);
-      this.state.apply(next.entry);
-      this.#entryCount += 1;
-      next.onDurable?.();
-    }
-    const waiting = this.#waitingAcknowledgements;
-    for (let next = waiting.first; next !== undefined && next.index <= index; next = waiting.first) {
-      waiting.shift();
-      this.sendWithoutSync(next.acknowledgement, effects);
-    }
+  override markDurable(index: number, effects: Effects): void {
+    super.markDurable(index, effects);
     this.#snapshotIfLong(effects);
+  }
+
+  protected override apply(entry: LogEntry): void {
+    this.#unsyncedBytes -= estimateBytes(entry);
+    super.apply(entry);
+    this.#entryCount += 1;
   }
 
   /** Called when the disk reports that the snapshot replacing all entries before `upTo` is durable. */
@@ -173,12 +125,9 @@ export class WriteAheadLog {
     this.#snapshotIfLong(effects);
   }
 
-  /** Sends the message without waiting for the disk, unless `interceptAcknowledgement` takes it over. */
-  sendWithoutSync(acknowledgement: Acknowledgement, effects: Effects): void {
-    if (this.interceptAcknowledgement?.(acknowledgement) === true) return;
-    const { to, message, notes } = acknowledgement;
-    if (notes !== undefined) for (const note of notes) effects.note(note);
-    effects.send(to, message);
+  override sendWithoutSync(acknowledgement: NodeAcknowledgement, effects: Effects): void {
+    if (this.interceptAcknowledgement?.(acknowledgement) !== true)
+      super.sendWithoutSync(acknowledgement, effects);
   }
 
   /** Starts a snapshot when the log is long relative to the state, for a constant amortized cost. */

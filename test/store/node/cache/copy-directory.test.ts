@@ -3,27 +3,27 @@ import { key, nodeId, requestId } from '../../../../src/base/model/ids.ts';
 import { tick, ticks } from '../../../../src/base/model/time.ts';
 import type { Coherence } from '../../../../src/store/node/cache/cache-settings.ts';
 import { CopyDirectory } from '../../../../src/store/node/cache/copy-directory.ts';
-import type { Acknowledgement } from '../../../../src/store/node/durability/write-ahead-log.ts';
+import type { NodeAcknowledgement } from '../../../../src/store/node/durability/write-ahead-log.ts';
 import { DRILL } from '../../../../src/store/node/profiles.ts';
 import { RecordedEffects } from '../recorded-effects.ts';
 
 const KEY = key('k');
 const version = (counter: number) => ({ counter, writer: nodeId(1), incarnation: 1 });
 const record = (counter: number) => ({ key: KEY, version: version(counter), value: `v${counter}` });
-const reply: Acknowledgement = {
+const reply: NodeAcknowledgement = {
   to: nodeId(5),
   message: { kind: 'stored', request: requestId(1) },
   keys: [KEY],
 };
 
 class Lender {
-  readonly sentReplies: Acknowledgement[] = [];
+  readonly sentReplies: NodeAcknowledgement[] = [];
   readonly effects = new RecordedEffects();
   readonly directory: CopyDirectory;
 
   constructor(cacheCoherence: Coherence, incarnation = 1) {
     const settings = { ...DRILL, cacheCoherence, leaseTicks: ticks(80), leaseMarginTicks: ticks(10) };
-    const send = (said: Acknowledgement) => this.sentReplies.push(said);
+    const send = (said: NodeAcknowledgement) => this.sentReplies.push(said);
     this.directory = new CopyDirectory({ settings, incarnation, now: tick(1000), send });
   }
 

@@ -2,10 +2,8 @@ import { nodeId, requestId } from '../../../../src/base/model/ids.ts';
 import type { DiskFault } from '../../../../src/sim/scenario/faults/hosts/host-controls.ts';
 import { type DueWrite, HostDisk } from '../../../../src/sim/world/disk/host-disk.ts';
 import { RandomStreams } from '../../../../src/sim/world/random-streams.ts';
-import {
-  type Acknowledgement,
-  WriteAheadLog,
-} from '../../../../src/store/node/durability/write-ahead-log.ts';
+import type { NodeAcknowledgement } from '../../../../src/store/node/durability/write-ahead-log.ts';
+import { WriteAheadLog } from '../../../../src/store/node/durability/write-ahead-log.ts';
 import { type LogEntry, lostEntry, type RecoveredLog } from '../../../../src/store/node/log-entry.ts';
 import { DRILL } from '../../../../src/store/node/profiles.ts';
 import { EMPTY_LOG } from '../empty-log.ts';
@@ -31,7 +29,10 @@ export class LogNode {
   }
 
   append(entry: LogEntry): void {
-    const message: Acknowledgement['message'] = { kind: 'stored', request: requestId(this.written.length) };
+    const message: NodeAcknowledgement['message'] = {
+      kind: 'stored',
+      request: requestId(this.written.length),
+    };
     this.written.push(entry);
     this.#log.append(entry, this.#effects);
     this.#log.sendWhenDurable({ to: nodeId(2), message }, this.#effects);

@@ -1,8 +1,12 @@
+import type { BatchedRequest } from '../../../../base/model/client-input.ts';
 import type { RequestId } from '../../../../base/model/ids.ts';
 import type { Operation } from '../../../../base/model/operation.ts';
+import { writtenValue } from '../../../../base/model/operation.ts';
 import { type Tick, type Ticks, ticks } from '../../../../base/model/time.ts';
 import type { Version } from '../../../../base/model/version.ts';
 import type { CoreEffects } from '../effect.ts';
+import type { Records } from '../replica/records.ts';
+import type { CoreSettings } from '../settings.ts';
 import { createTimerId } from '../timer.ts';
 
 /** A client operation together with its timing, as passed to the protocol that coordinates it. */
@@ -19,6 +23,18 @@ export interface ClientRequest {
   readonly sentVersion?: Version | undefined;
 }
 
+export function createClientRequest(
+  { request, operation, timeouts }: BatchedRequest,
+  settings: CoreSettings,
+  records: Records,
+  now: Tick,
+): ClientRequest {
+  const usualTicks = settings.operationTimeoutTicks + estimateTransferTicks(operation, records);
+  const attemptTicks = Math.max(usualTicks, timeouts?.attempt ?? 0);
+  const extraTicks = Math.max(0, (timeouts?.total ?? 0) - attemptTicks) as Ticks;
+  return { request, operation, receivedAt: now, deadline: (now + attemptTicks) as Tick, extraTicks };
+}
+
 /** Restarts the timer of a request with its `extraTicks`. Returns false if they have been used up. */
 export function useExtraTicks(
   pending: { readonly request: RequestId; extraTicks: Ticks },
@@ -33,10 +49,12 @@ export function useExtraTicks(
 /** The minimum throughput assumed for networks and disks. With 1 ms ticks, this is about 4 MB/s. */
 const CHARACTERS_PER_TICK = 4_096;
 
-/**
- * Returns the extra time that an operation gets for sending and storing a large value.
- * @param value what it writes; for a read, this node's value for the key
- */
+/** Returns the extra time that an operation gets for what it writes, or for this node's value of the key that it reads. */
+export function estimateTransferTicks(operation: Operation, records: Records): Ticks {
+  return getTransferTicks(writtenValue(operation) ?? records.getDurable(operation.key)?.value);
+}
+
+/** Returns the extra time for sending and storing a large value. */
 export function getTransferTicks(value: string | null | undefined): Ticks {
   return ticks(Math.floor((value?.length ?? 0) / CHARACTERS_PER_TICK));
 }

@@ -4,6 +4,7 @@ import type { Tick } from '../../../../base/model/time.ts';
 import { compareVersion, type KeyVersion, listVersions } from '../../../../base/model/version.ts';
 import type { CoreEffects } from '../effect.ts';
 import type { CoreMessageOf } from '../message.ts';
+import type { Records } from '../replica/records.ts';
 import type { MemberRing } from '../ring/member-ring.ts';
 import type { ReplicaPlacement } from '../ring/ring.ts';
 import type { CoreSettings } from '../settings.ts';
@@ -11,16 +12,6 @@ import { STABILIZE_TIMER } from '../timer.ts';
 import { getKeysPerStep, KeySweep } from './key-sweep.ts';
 import { PendingOffers, weighOffer } from './pending-offers.ts';
 import { type OfferPlan, planOffersAfterChange } from './plan-offers.ts';
-
-/** What the stabilizer needs of a node's records. */
-interface OfferedRecords {
-  readonly isEmpty: boolean;
-  readonly removedCount: number;
-  getDurable(key: Key): StoredRecord | undefined;
-  getNewest(key: Key): StoredRecord | undefined;
-  keysFrom(start: string): Iterable<Key>;
-  drop(key: Key, effects: CoreEffects): void;
-}
 
 /**
  * Rebalances records after a ring change ("stabilization"): restores N replicas of every key and drops
@@ -41,7 +32,7 @@ export class Stabilizer {
   protected readonly self: NodeId;
   readonly #settings: CoreSettings;
   protected readonly view: MemberRing;
-  protected readonly store: OfferedRecords;
+  protected readonly store: Records;
   protected readonly offers: PendingOffers;
   /** The latest pass over the keys, which may be complete. Undefined while the node has nothing to offer. */
   protected sweep: KeySweep | undefined;
@@ -50,7 +41,7 @@ export class Stabilizer {
   #checkedRing: ReplicaPlacement | undefined;
   #checkedRemovedCount = 0;
 
-  constructor(self: NodeId, settings: CoreSettings, view: MemberRing, store: OfferedRecords) {
+  constructor(self: NodeId, settings: CoreSettings, view: MemberRing, store: Records) {
     this.self = self;
     this.#settings = settings;
     this.view = view;
