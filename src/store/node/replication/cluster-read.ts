@@ -11,15 +11,21 @@ import type { OperationHost, QuorumOperation, QuorumReply } from '../core/coordi
 import { hasValue, QuorumRead } from '../core/coordinator/quorum-read.ts';
 import type { KeyQuorum } from '../core/ring/key-quorum.ts';
 import type { Effects } from '../effect.ts';
+import type { Message } from '../message.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
+import type { ConsensusRegister } from './consensus-register.ts';
 import { targetIncarnations } from './target-incarnations.ts';
+
+/** A `QuorumReply`, with the ballot that its sender has promised. */
+export type ClusterReply = Extract<Message, { kind: QuorumReply['kind'] }>;
 
 /** What the operations of a cluster need of their coordinator. */
 export interface ClusterHost extends OperationHost {
   readonly settings: Settings;
   readonly view: RingView;
   readonly effects: Effects;
+  readonly consensus: ConsensusRegister;
   /** Returns the replicas that a read asks only if the others are slow. */
   chooseSpares(keyQuorum: KeyQuorum): readonly NodeId[];
   /** Replaces the read that has checked a precondition by its write. */
@@ -51,6 +57,22 @@ export class ClusterRead extends QuorumRead {
     const spares = this.#spares;
     this.targets = targetIncarnations(replicas, host.view, host.settings);
     super.ask(spares.length === 0 ? replicas : replicas.filter((replica) => !spares.includes(replica)));
+  }
+
+  /**
+   * If a promised ballot blocks the read repair, or a replica has a newer record under a ballot, only consensus can tell
+   * the current value. A `fetched` then counts as the first reply to the query there.
+   */
+  override onReply(from: NodeId, reply: ClusterReply, now: Tick): void {
+    if (reply.kind === 'replicated' || reply.promised === undefined) return super.onReply(from, reply, now);
+    const { consensus, effects } = this.host;
+    const isFetched = reply.kind === 'fetched';
+    const isOutdated = !isFetched || (reply.record !== undefined && isNewer(reply.record, this.found));
+    if (this.stage === 'repairing' && isOutdated) {
+      this.close();
+      consensus.start(this, now, effects);
+      if (isFetched) consensus.onFetched(from, reply, now, effects);
+    } else if (isFetched) super.onReply(from, reply, now);
   }
 
   override onTimer(now: Tick): void {
@@ -92,7 +114,7 @@ export function readsBeforeWrite({ kind }: Operation, settings: Settings): boole
 
 /** The first round of a create, update or delete. It becomes a write if the precondition holds. */
 export class ReadBeforeWrite extends ClusterRead {
-  override onReply(from: NodeId, reply: QuorumReply, now: Tick): void {
+  override onReply(from: NodeId, reply: ClusterReply, now: Tick): void {
     super.onReply(from, reply, now);
     if (this.stage === 'asking' && this.hasQuorum) this.#decide(now);
   }
