@@ -61,7 +61,7 @@ export const DURABILITY_MUTANTS: readonly Mutant[] = [
   {
     name: 'relearnt-from-one',
     file: 'src/store/node/durability/relearning.ts',
-    find: "return finishedCount > replicas.length - this.#view.countNeeded('quorum');",
+    find: "return finishedCount > replicas.length - this.#view.countNeeded('write');",
     replace: 'return finishedCount > 0;',
     breaks: 'a replica whose disk lost entries serves again after the report of a single peer',
   },

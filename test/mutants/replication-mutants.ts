@@ -12,8 +12,8 @@ export const REPLICATION_MUTANTS: readonly Mutant[] = [
   {
     name: 'quorum-short-by-one',
     file: 'src/store/node/replication/cluster-coordinator.ts',
-    find: 'chooseQuorumSize(operation, this.settings)',
-    replace: "'one'",
+    find: 'if (usesOneReplica(operation, this.settings))',
+    replace: 'if (true)',
     breaks: 'reads and writes ask for one replica less, and for holders one less',
   },
   {

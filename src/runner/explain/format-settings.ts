@@ -1,5 +1,6 @@
 import { formatCount } from '../../base/lib/words.ts';
 import type { Level } from '../../base/model/operation.ts';
+import { doQuorumsOverlap, getQuorumSize } from '../../base/model/quorums.ts';
 import { describeLatency } from '../../sim/scenario/faults/links/latency.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { listSettingRemarks } from '../../sim/scenario/setting-remarks.ts';
@@ -67,10 +68,11 @@ export function formatSettings(scenario: Scenario, levels: ReadonlySet<Level>): 
   const settings = resolveSettings(scenario);
   const usesLevelOne = levels.has('one');
   // Quorum sizes are irrelevant if every operation was decided by a single replica.
-  const sizes = getQuorumSizes(settings, scenario.hosts.length);
-  const quorums = usesLevelOne && levels.size === 1 ? '' : `, ${formatQuorums({ ...settings, ...sizes })}`;
-  const lines = [`N = ${formatCount(sizes.replicas, 'replica')}${quorums}; ${latencyText}`];
-  if (2 * sizes.quorum <= sizes.replicas)
+  const sized = { ...settings, ...getQuorumSizes(settings, scenario.hosts.length) };
+  const quorums = usesLevelOne && levels.size === 1 ? '' : `, ${formatQuorums(sized)}`;
+  const lines = [`N = ${formatCount(sized.replicas, 'replica')}${quorums}; ${latencyText}`];
+  const smallerQuorum = Math.min(getQuorumSize(sized, 'read'), getQuorumSize(sized, 'write'));
+  if (2 * smallerQuorum <= sized.replicas)
     lines.push('compare-and-set and the levels linearizable and cas still need a majority of the replicas');
   if (usesLevelOne) lines.push('level one: a single replica decides, so a read may miss a completed write');
   const { cacheCoherence } = settings;
@@ -99,10 +101,11 @@ function getQuorumSizes(settings: Settings, hostCount: number): Pick<Settings, '
   return { replicas: Math.min(replicas, hostCount), quorum: majorityOfReplicas(replicas, hostCount) };
 }
 
-function formatQuorums({ replicas, quorum, cacheCoherence }: Settings): string {
-  const overlap =
-    2 * quorum > replicas
-      ? `R + W > N: each read${cacheCoherence === 'off' ? '' : ' of the replicas'} overlaps each completed write`
-      : 'R + W ≤ N: a read may miss a completed write';
-  return `R = W = ${quorum} (${overlap})`;
+function formatQuorums(settings: Settings): string {
+  const { cacheCoherence } = settings;
+  const [read, write] = [getQuorumSize(settings, 'read'), getQuorumSize(settings, 'write')];
+  const overlap = doQuorumsOverlap(settings)
+    ? `R + W > N: each read${cacheCoherence === 'off' ? '' : ' of the replicas'} overlaps each completed write`
+    : 'R + W ≤ N: a read may miss a completed write';
+  return `R = ${read === write ? '' : `${read}, `}W = ${write} (${overlap})`;
 }

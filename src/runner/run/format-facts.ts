@@ -2,6 +2,7 @@
 
 import { majorityOf } from '../../base/lib/numbers.ts';
 import { formatCount, formatRanges } from '../../base/lib/words.ts';
+import { doQuorumsOverlap, getQuorumSize } from '../../base/model/quorums.ts';
 import { SETTLE_TICKS } from '../../sim/scenario/own-node.ts';
 import type { RunFacts } from './simulate.ts';
 
@@ -48,9 +49,16 @@ export function formatLostKeys({ figures: { lostKeys, keys } }: RunFacts): strin
   return `${lostKeys} of ${formatCount(keys, 'key')} ${lostKeys === 1 ? 'is' : 'are'} LOST`;
 }
 
-export function formatQuorumWarning({ quorum, replicas }: RunFacts['settings']): string | undefined {
-  if (quorum === undefined || quorum >= majorityOf(replicas)) return undefined;
-  return `quorums of ${quorum} among ${replicas} replicas need not overlap, so a read can miss a write; the setting quorum=${majorityOf(replicas)} is a majority`;
+export function formatQuorumWarning({ quorum, ...rest }: RunFacts['settings']): string | undefined {
+  if (quorum === undefined) return undefined;
+  const settings = { quorum, ...rest };
+  if (doQuorumsOverlap(settings)) return undefined;
+  const { replicas, readQuorum, writeQuorum } = settings;
+  const problem = `among ${replicas} replicas need not overlap, so a read can miss a write`;
+  if ((readQuorum ?? writeQuorum) === undefined)
+    return `quorums of ${quorum} ${problem}; the setting quorum=${majorityOf(replicas)} is a majority`;
+  const sizes = `R = ${getQuorumSize(settings, 'read')} and W = ${getQuorumSize(settings, 'write')}`;
+  return `quorums of ${sizes} ${problem}; they do if readQuorum + writeQuorum exceeds ${replicas}`;
 }
 
 function formatKeys({

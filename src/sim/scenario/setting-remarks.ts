@@ -1,4 +1,5 @@
 import { majorityOf } from '../../base/lib/numbers.ts';
+import { QUORUM_SETTINGS } from '../../base/model/quorums.ts';
 import { DEFAULT_REPLICAS } from './file/cluster-fields.ts';
 import { listUnfilled } from './placeholders.ts';
 import type { Scenario } from './scenario.ts';
@@ -10,14 +11,11 @@ export function listSettingRemarks(
 ): readonly string[] {
   if (scenario.protocol !== undefined)
     return [...listUnfilled(scenario.hosts), ...listShellRemarks(scenario.hosts)];
-  const {
-    quorum,
-    replicas = DEFAULT_REPLICAS,
-    agreedRing = scenario.profile !== 'classic',
-  } = scenario.settings;
-  if (quorum === undefined) return [];
-  if (!agreedRing || quorum === majorityOf(replicas)) return [];
-  return [
-    `quorum: ${quorum} has no effect, because an agreed ring always uses a majority of the replicas; to use it, add agreedRing: off to settings`,
-  ];
+  const { settings } = scenario;
+  const { replicas = DEFAULT_REPLICAS, agreedRing = scenario.profile !== 'classic' } = settings;
+  const majority = majorityOf(replicas);
+  return QUORUM_SETTINGS.filter((name) => agreedRing && (settings[name] ?? majority) !== majority).map(
+    (name) =>
+      `${name}: ${settings[name]} has no effect, because an agreed ring always uses a majority of the replicas; to use it, add agreedRing: off to settings`,
+  );
 }

@@ -1,6 +1,7 @@
 import { must } from '../../base/lib/assert.ts';
 import { majorityOf } from '../../base/lib/numbers.ts';
 import type { Ratio } from '../../base/lib/ratio.ts';
+import { getLargerQuorum } from '../../base/model/quorums.ts';
 import type { Baseline } from './baseline.ts';
 import { listHosts } from './expand/choose-hosts.ts';
 import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY } from './expand/expansion.ts';
@@ -217,7 +218,7 @@ function chooseTargets(file: ScenarioFile, ranges: SwarmRanges, random: SwarmRan
     .sort((a, b) => a.sortKey - b.sortKey || a.host - b.host)
     .map(({ host }) => host);
   const replicas = Math.min(hostCount, file.settings.replicas ?? file.cluster.replicas ?? DEFAULT_REPLICAS);
-  const quorum = file.settings.quorum ?? majorityOf(replicas);
+  const quorum = getLargerQuorum({ quorum: majorityOf(replicas), ...file.settings });
   const largestMinority = Math.floor((hostCount - 1) / 2);
   const maxVictims = Math.max(0, Math.min(largestMinority, replicas - quorum));
   const victimCount = ranges.majority ? maxVictims : hostCount;

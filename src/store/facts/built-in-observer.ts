@@ -29,8 +29,12 @@ export class BuiltInObserver extends StoreObserver<StoreNode, StoredRecord> {
   constructor(run: ObservedRun<StoreNode>) {
     const { scenario, world } = run;
     const settings = resolveSettings(scenario);
-    const { replicas, quorum, knockEveryRounds } = settings;
-    super(run, { replicas, quorum, knockEveryRounds }, getRemovalDeadlineTicks(scenario));
+    const { replicas, quorum, readQuorum, writeQuorum, knockEveryRounds } = settings;
+    super(
+      run,
+      { replicas, quorum, readQuorum, writeQuorum, knockEveryRounds },
+      getRemovalDeadlineTicks(scenario),
+    );
     this.#settings = settings;
     this.#writeAudit = scenario.checksState && new WriteAudit(settings);
     world.effects.onAppend = (node, entry) => {

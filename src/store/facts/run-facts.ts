@@ -67,7 +67,8 @@ export interface StateViolation {
 /** What has become of a simulated run of the built-in store or of an own node. */
 export interface RunFacts {
   readonly figures: RunFigures;
-  readonly settings: Pick<Settings, 'replicas'> & Partial<Pick<Settings, 'quorum' | 'knockEveryRounds'>>;
+  readonly settings: Pick<Settings, 'replicas'> &
+    Partial<Pick<Settings, 'quorum' | 'readQuorum' | 'writeQuorum' | 'knockEveryRounds'>>;
   /** Whether there are more groups than the scenario has clusters. */
   readonly isSplit: boolean;
   /** How many of the deleted keys of an own node have an older value again. */

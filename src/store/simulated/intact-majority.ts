@@ -1,5 +1,6 @@
 /** Decides whether a scenario's faults leave a quorum of every key, for the `availability` checker. */
 
+import { getLargerQuorum } from '../../base/model/quorums.ts';
 import type { Act } from '../../sim/scenario/act.ts';
 import { getHostFault } from '../../sim/scenario/faults/host-faults.ts';
 import { getLinks } from '../../sim/scenario/faults/link-faults.ts';
@@ -12,14 +13,14 @@ import type { Settings } from '../node/settings.ts';
  * A fault on all links targets no particular host, so it is ignored. A fault that picks its hosts at run time
  * could hit any host, so the result is false.
  */
-export function hasIntactMajority({ acts, hosts }: Scenario, { replicas, quorum }: Settings): boolean {
+export function hasIntactMajority({ acts, hosts }: Scenario, settings: Settings): boolean {
   const affectedHosts = new Set<number>();
   for (const act of acts) {
     const actHosts = findAffectedHosts(act, hosts.length);
     if (actHosts === undefined) return false;
     for (const host of actHosts) affectedHosts.add(host);
   }
-  return affectedHosts.size <= Math.min(replicas, hosts.length) - quorum;
+  return affectedHosts.size <= Math.min(settings.replicas, hosts.length) - getLargerQuorum(settings);
 }
 
 /** Returns the hosts that an act (a scheduled step) may affect; undefined if they are chosen at run time. */

@@ -63,6 +63,12 @@ const FIELDS = {
     100,
     'replicas that a write (W) and a read (R) need at level quorum; no effect unless agreedRing is off, because an agreed ring always uses a majority',
   ),
+  readQuorum: count(1, 100, 'R alone, instead of quorum'),
+  writeQuorum: count(
+    1,
+    100,
+    'W alone, instead of quorum; with readWriteBack, a read also waits until W replicas have its value',
+  ),
   operationTimeoutTicks: ticks(1, 'timeout of an operation at its coordinator'),
   tokensPerNode: count(1, 4096, 'virtual nodes (tokens) of each node on the ring'),
   stabilizeDelayTicks: ticks(

@@ -54,6 +54,7 @@ export function settingsTable(): string {
 
 /** The default of the profile `drill`, and then those of other profiles that differ from it. */
 function formatDefaults(name: string): string {
+  if (name === 'readQuorum' || name === 'writeQuorum') return 'as `quorum`';
   const format = (profile: 'drill' | 'lan' | 'classic'): string => {
     const defaults = {
       bootLikeServer: false,

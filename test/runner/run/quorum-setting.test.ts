@@ -67,3 +67,30 @@ test('the checker demands a majority wherever the nodes need one', (t) => {
     t.regex(rows[0]?.witness?.why ?? '', /succeeded with 1 replica of 2 required/);
   }
 });
+
+test('readQuorum and writeQuorum each replace the quorum, for the nodes and the explanations', (t) => {
+  const scenario = build('readQuorum: 3, writeQuorum: 1, agreedRing: off', 'n2, n3');
+  t.regex(describeQuorum(scenario), /R = 3, W = 1 \(R \+ W > N/);
+  t.like(judgeQuorums(scenario), { verdict: 'holds', seen: '1 success' });
+  t.like(judgeQuorums(build('readQuorum: 1, writeQuorum: 3, agreedRing: off')), { verdict: 'undecided' });
+  t.regex(build('writeQuorum: 1').remarks.join(), /^writeQuorum: 1 has no effect.*agreedRing: off/);
+  t.regex(describeQuorum(build('writeQuorum: 1')), /R = W = 2 /);
+  t.throws(() => build('readQuorum: 4'), { message: /a quorum of 4 among 3 replicas/ });
+});
+
+for (const quorums of ['readQuorum: 1, writeQuorum: 3', 'readQuorum: 3, writeQuorum: 1']) {
+  test(`the level quorum keeps its promises with ${quorums}`, (t) => {
+    const text = `title: a
+cluster: { nodes: 5 }
+network: { latency: { min: 1, max: 10 } }
+settings: { ${quorums}, agreedRing: off, readAsksAll: off }
+workload: { kind: registers, clients: 8, keys: 2, operations: 200, start: 300, think: 1 }
+end: 1500
+expect: { register: monotonic reads and read your writes, quorum-reads: holds, quorum-arithmetic: holds, all-answered: holds }`;
+    const { rows } = recordRun(buildScenario(parseScenario(text, 'a.yaml'), 1)).judged;
+    t.deepEqual(
+      rows.filter(({ met }) => !met),
+      [],
+    );
+  });
+}

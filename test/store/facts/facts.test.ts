@@ -68,6 +68,11 @@ test('a split group is reported with the setting that heals it', (t) => {
 test('quorums that need not overlap get a warning', (t) => {
   t.regex(run('', 'replicas: 4').warnings.join(), /quorums of 2 among 4 replicas need not overlap/);
   t.deepEqual(run('', 'replicas: 4, quorum: 3').warnings, []);
+  t.regex(
+    run('', 'readQuorum: 1').warnings.join(),
+    /quorums of R = 1 and W = 2 among 3 replicas need not overlap/,
+  );
+  t.deepEqual(run('', 'readQuorum: 1, writeQuorum: 3').warnings, []);
 });
 
 test('a member that a restarted node remembers is no unnoticed crash', (t) => {

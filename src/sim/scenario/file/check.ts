@@ -4,6 +4,7 @@
  * numbers. A file with `swarm` gets the sections that it omits generated at random.
  */
 
+import { QUORUM_SETTINGS } from '../../../base/model/quorums.ts';
 import type { Act } from '../act.ts';
 import { type ExpandedEntry, expandActs, expandEntries } from '../expand/acts.ts';
 import { type ExpansionContext, NUMBERS_PER_ENTRY } from '../expand/expansion.ts';
@@ -147,17 +148,24 @@ function checkOperationMix(file: ScenarioFile, reportError: ReportError): void {
 /** Checks that the quorum does not exceed the replica count. A quorum derived from `cluster.replicas` never does. */
 function checkQuorum(file: ScenarioFile, reportError: ReportError): void {
   const { cluster, settings } = file;
-  if (settings.quorum === undefined && settings.replicas === undefined) return;
   const ranges = getRandomRanges(file, 'cluster');
   const defaultReplicas = ranges ? Math.min(ranges.replicas.min, ranges.nodes.min) : DEFAULT_REPLICAS;
   const replicas = settings.replicas ?? cluster.replicas ?? defaultReplicas;
-  const quorum = settings.quorum ?? DEFAULT_QUORUM;
-  if (quorum <= replicas) return;
-  const problem = `a quorum of ${quorum} among ${replicas} replicas`;
-  if (settings.quorum !== undefined)
-    return reportError(['settings', 'quorum'], problem, `at most ${replicas}`);
-  const allowed = `at least ${quorum}, or set quorum to at most ${replicas}`;
-  reportError(['settings', 'replicas'], problem, allowed);
+  for (const name of QUORUM_SETTINGS) {
+    const size = settings[name] ?? 0;
+    if (size > replicas)
+      reportError(
+        ['settings', name],
+        `a quorum of ${size} among ${replicas} replicas`,
+        `at most ${replicas}`,
+      );
+  }
+  const usesDefault =
+    settings.quorum === undefined &&
+    (settings.readQuorum === undefined || settings.writeQuorum === undefined);
+  if (!usesDefault || settings.replicas === undefined || DEFAULT_QUORUM <= replicas) return;
+  const allowed = `at least ${DEFAULT_QUORUM}, or set quorum to at most ${replicas}`;
+  reportError(['settings', 'replicas'], `a quorum of ${DEFAULT_QUORUM} among ${replicas} replicas`, allowed);
 }
 
 /** Checks that the run lasts long enough to converge after healing, and for the clients to start. */

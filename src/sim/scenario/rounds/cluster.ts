@@ -1,6 +1,7 @@
 /** Which hosts the rounds of a scenario may hit, and with which faults. */
 
 import { majorityOf } from '../../../base/lib/numbers.ts';
+import { getLargerQuorum } from '../../../base/model/quorums.ts';
 import { listActions, listMembers } from '../actions.ts';
 import { listHosts } from '../expand/choose-hosts.ts';
 import { planServices } from '../expand/services.ts';
@@ -96,5 +97,5 @@ function sortHosts(
 function countSpareReplicas({ services, protocol, settings, cluster }: ScenarioFile): number {
   if ((services ?? protocol) !== undefined) return Infinity;
   const replicas = Math.min(cluster.nodes, settings.replicas ?? cluster.replicas ?? DEFAULT_REPLICAS);
-  return Math.max(0, replicas - (settings.quorum ?? majorityOf(replicas)));
+  return Math.max(0, replicas - getLargerQuorum({ quorum: majorityOf(replicas), ...settings }));
 }

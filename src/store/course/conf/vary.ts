@@ -1,4 +1,5 @@
 import type { Ratio } from '../../../base/lib/ratio.ts';
+import { doQuorumsOverlap } from '../../../base/model/quorums.ts';
 import type { CheckerName } from '../../../sim/scenario/expectation.ts';
 import type { LatencyShape } from '../../../sim/scenario/faults/links/latency-shape.ts';
 import type { Scenario, SettingsOverrides } from '../../../sim/scenario/scenario.ts';
@@ -31,7 +32,7 @@ export function buildVaried(file: ClassicTestcase, changes: ClassicChanges, seed
     settings: { ...plain.settings, ...settings },
   };
   const resolved = resolveSettings(scenario);
-  const promisesReads = 2 * resolved.quorum > resolved.replicas && !hasCapacity(resolved);
+  const promisesReads = doQuorumsOverlap(resolved) && !hasCapacity(resolved);
   // These demand what other settings may not promise. The check of the state knows when a copy may be missing.
   const unpromised: readonly CheckerName[] = promisesReads
     ? ['exact-replicas']

@@ -1,7 +1,8 @@
+import type { QuorumSettings } from '../../../base/model/quorums.ts';
 import type { Ticks } from '../../../base/model/time.ts';
 
 /** The settings that the core reads. `../profiles.ts` has their values, and the reasons. n is the number of members. */
-export interface CoreSettings {
+export interface CoreSettings extends QuorumSettings {
   // Membership.
 
   /** The cluster name. Nodes with a different name cannot join, and their messages are ignored. */
@@ -35,11 +36,6 @@ export interface CoreSettings {
   readonly tokensPerNode: number;
   /** The replication factor N. */
   readonly replicas: number;
-  /**
-   * The quorum size for writes (W) and reads (R) at level `quorum`, if `agreedRing` is off. With an agreed
-   * ring it is a majority of a key's replicas. Atomic and consensus registers never use less than a majority.
-   */
-  readonly quorum: number;
   /** How long a coordinator waits for an operation to complete. */
   readonly operationTimeoutTicks: Ticks;
   /** If true, every reply counts toward a read quorum. If false, "not found" replies do not count. */

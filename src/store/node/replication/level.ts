@@ -1,6 +1,5 @@
 import type { Level, Operation } from '../../../base/model/operation.ts';
 import { hasCapacity } from '../cache/cache-settings.ts';
-import type { QuorumSize } from '../core/ring/member-ring.ts';
 import type { Settings } from '../settings.ts';
 
 /** The algorithm that executes an operation. */
@@ -24,9 +23,9 @@ export function chooseProtocol(operation: Operation, settings: Settings): Protoc
   return level === 'one' && kind === 'read' ? 'single' : 'quorum';
 }
 
-/** Returns the quorum size for an operation at level `one` or `quorum`. */
-export function chooseQuorumSize(operation: Operation, settings: Settings): QuorumSize {
+/** Whether one replica is enough for an operation at level `one` or `quorum`. */
+export function usesOneReplica(operation: Operation, settings: Settings): boolean {
   // One replica may have evicted the value that the others hold.
-  if (operation.kind === 'delete' && hasCapacity(settings)) return 'quorum';
-  return (operation.level ?? settings.level) === 'one' ? 'one' : 'quorum';
+  if (operation.kind === 'delete' && hasCapacity(settings)) return false;
+  return (operation.level ?? settings.level) === 'one';
 }

@@ -28,7 +28,7 @@ export class SpareReplicas {
     const sorted = nearestFirst.some(isSuspected)
       ? sortForReading(nearestFirst, this.#view.self, isSuspected)
       : nearestFirst;
-    return sorted.slice(ringQuorum.needed);
+    return sorted.slice(Math.max(ringQuorum.needed, ringQuorum.forWrites.needed));
   }
 
   #sortNearestFirst(replicas: readonly NodeId[]): readonly NodeId[] {

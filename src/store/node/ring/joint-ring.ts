@@ -47,6 +47,8 @@ export class JointRing implements ReplicaPlacement {
  */
 export class JointQuorum implements KeyQuorum {
   readonly replicas: readonly NodeId[];
+  /** R and W of an agreed ring are equal. */
+  readonly forWrites: KeyQuorum = this;
   readonly #current: KeyQuorum;
   readonly #next: KeyQuorum;
 

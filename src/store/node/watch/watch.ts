@@ -253,7 +253,7 @@ export class Watch {
     if (missingMembers.length === 0) return members.size > 0;
     if (missingMembers.some((member) => view.isUp(member as NodeId))) return false;
     const ring = view.currentRing;
-    const quorum = view.countNeeded('quorum');
+    const quorum = view.countNeeded('read');
     for (let arc = 0; arc < ring.arcCount; arc += 1) {
       const replicas = ring.preferenceListOfArc(arc, this.#settings.replicas);
       if (replicas.filter((replica) => members.has(replica)).length < quorum) return false;

@@ -250,3 +250,33 @@ test('with judgeByQuorum, replicas without a record let a create go on, also whe
   node.receive(first, absent);
   t.deepEqual(kinds(node.receive(second, absent)), ['replicate', 'replicate', 'replicate']);
 });
+
+test('a conditional write checks its precondition at R replicas, and succeeds at W', (t) => {
+  const node = createIntroducer(6, { ...CLASSIC, judgeByQuorum: true, readQuorum: 1, writeQuorum: 3 });
+  const key = node.findKey((replicas) => !replicas.includes(nodeId(1)));
+  const replicas = node.node.getReplicas(key);
+  node.request(REQUEST, { kind: 'create', key, value: 'a' });
+  t.deepEqual(
+    receivers(node.receive(replicas[0] ?? 0, { kind: 'fetched', request: REQUEST, record: undefined })),
+    replicas,
+  );
+  t.deepEqual(
+    replicas.map((replica) => replies(node.receive(replica, replicated('applied'))).length),
+    [0, 0, 1],
+  );
+});
+
+test('a read chooses its record at R replicas, and returns it once W hold it', (t) => {
+  const node = createIntroducer(6, { ...CLASSIC, readQuorum: 1, writeQuorum: 3 });
+  const key = node.findKey((replicas) => !replicas.includes(nodeId(1)));
+  node.request(REQUEST, { kind: 'read', key });
+  const fetched = (nth: number): Message => ({
+    kind: 'fetched',
+    request: REQUEST,
+    record: recordAt(3 + nth),
+  });
+  t.deepEqual(
+    node.node.getReplicas(key).map((replica, nth) => replies(node.receive(replica, fetched(nth)))),
+    [[], [], [{ kind: 'ok', value: 'v3' }]],
+  );
+});

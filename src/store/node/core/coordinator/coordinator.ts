@@ -55,8 +55,8 @@ export class Coordinator implements OperationHost {
     this.operations.delete(request);
   }
 
-  protected findQuorum({ key }: Operation): KeyQuorum {
-    return this.view.getQuorum(key, 'quorum');
+  protected findQuorum({ kind, key }: Operation): KeyQuorum {
+    return this.view.getQuorum(key, kind === 'read' ? 'read' : 'write');
   }
 
   protected createOperation(clientRequest: ClientRequest, keyQuorum: KeyQuorum, now: Tick): QuorumOperation {

@@ -21,11 +21,11 @@ export interface ReadReply {
 /**
  * A read: fetch from the replicas, take the newest record of a quorum, and write it back to the stale ones (read repair).
  *
- *     asking ── a quorum has replied ──▶ repairing ── a quorum holds the record ──▶ replied
- *        │                                   │ deadline                                ▲
- *        └── no quorum, or deadline ────▶ refused ── not found, or unavailable ────────┘
+ *     asking ── R replicas have replied ──▶ repairing ── W replicas hold the record ──▶ replied
+ *        │                                      │ deadline                                 ▲
+ *        └── no quorum, or deadline ───────▶ refused ── not found, or unavailable ─────────┘
  *
- * Invariant: a quorum holds a record before a client sees it, so no later read returns an older one.
+ * Invariant: W replicas hold a record before a client sees it, so with R + W > N no later read returns an older one.
  */
 export class QuorumRead extends QuorumOperation {
   /** The record that the read is about to return. */
@@ -69,7 +69,7 @@ export class QuorumRead extends QuorumOperation {
     if (this.stage === 'asking' && this.isQuorumImpossible) this.refuse();
     // No later reply changes `not-found`.
     if (this.stage === 'refused' && this.#isAbsent) this.reply(this.failure);
-    if (this.stage === 'repairing' && this.keyQuorum.isReachedBy(this.#holders))
+    if (this.stage === 'repairing' && this.keyQuorum.forWrites.isReachedBy(this.#holders))
       this.reply(toReadResult(this.found));
     if (this.stage === 'repairing') return;
     // The read stays open for the other replies, in order to repair their senders too.

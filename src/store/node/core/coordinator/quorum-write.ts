@@ -21,7 +21,7 @@ type Replicated = CoreMessageOf<'replicated'>;
  *
  *        ┌──┐ a replica has a newer version: a put starts again above it
  *        ▼  │
- *       asking ── a quorum has applied it ───────────────────────────────────▶ replied
+ *       asking ── W replicas have applied it ────────────────────────────────▶ replied
  *        └── no quorum, or deadline ──▶ refused ── all replies, or deadline ─────┘
  *
  * Invariant: the result is `failed` only if no replica has applied the write or ever will, and otherwise `unknown`.

@@ -8,6 +8,8 @@ export interface KeyQuorum {
   isImpossibleWithout(nodes: readonly NodeId[]): boolean;
   /** Whether there are too few replicas, even if all of them reply. */
   readonly isImpossible: boolean;
+  /** The quorum of the same replicas for what a read goes on to write: W instead of R. */
+  readonly forWrites: KeyQuorum;
 }
 
 /**
@@ -17,10 +19,12 @@ export interface KeyQuorum {
 export class RingQuorum implements KeyQuorum {
   readonly replicas: readonly NodeId[];
   readonly needed: number;
+  readonly forWrites: RingQuorum;
 
-  constructor(replicas: readonly NodeId[], needed: number) {
+  constructor(replicas: readonly NodeId[], needed: number, neededForWrites = needed) {
     this.replicas = replicas;
     this.needed = needed;
+    this.forWrites = neededForWrites === needed ? this : new RingQuorum(replicas, neededForWrites);
   }
 
   isReachedBy(nodes: readonly NodeId[]): boolean {

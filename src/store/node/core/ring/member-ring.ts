@@ -1,5 +1,6 @@
 import { majorityOf } from '../../../../base/lib/numbers.ts';
 import type { Key, NodeId } from '../../../../base/model/ids.ts';
+import { getLargerQuorum, getQuorumSize } from '../../../../base/model/quorums.ts';
 import type { MembershipView } from '../membership/detector.ts';
 import type { CoreSettings } from '../settings.ts';
 import type { KeyQuorum } from './key-quorum.ts';
@@ -8,8 +9,8 @@ import type { ReplicaPlacement, Ring } from './ring.ts';
 import type { RingCache } from './ring-cache.ts';
 import type { RingMembers } from './ring-members.ts';
 
-/** How many of a key's replicas must succeed: one, the configured quorum, or that but at least more than half. */
-export type QuorumSize = 'one' | 'quorum' | 'majority';
+/** How many of a key's replicas must succeed: one, R, W, or the most of R, W and a majority. */
+export type QuorumSize = 'one' | 'read' | 'write' | 'majority';
 
 /** The ring as one node sees it now: that of the members which its failure detector knows. It is built at its first use. */
 export class MemberRing {
@@ -48,17 +49,19 @@ export class MemberRing {
   }
 
   getQuorum(key: Key, size: QuorumSize): KeyQuorum {
+    const replicas = this.currentRing.preferenceList(key, this.settings.replicas);
     return new RingQuorum(
-      this.currentRing.preferenceList(key, this.settings.replicas),
+      replicas,
       this.countNeeded(size),
+      this.countNeeded(size === 'read' ? 'write' : size),
     );
   }
 
   /** A quorum does not shrink with the number of members. */
   countNeeded(size: QuorumSize): number {
-    const { quorum, replicas } = this.settings;
-    if (size === 'majority') return Math.max(quorum, majorityOf(replicas));
-    return size === 'one' ? 1 : quorum;
+    const { settings } = this;
+    if (size === 'majority') return Math.max(getLargerQuorum(settings), majorityOf(settings.replicas));
+    return size === 'one' ? 1 : getQuorumSize(settings, size);
   }
 
   /** Whether the node is a member of the ring and up. */
