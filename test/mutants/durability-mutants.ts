@@ -21,6 +21,7 @@ export const DURABILITY_MUTANTS: readonly Mutant[] = [
     file: 'src/store/node/durability/write-ahead-log.ts',
     find: 'const upTo = this.durableLength;',
     replace: 'const upTo = this.nextIndex;',
+    needsAssertions: true,
     breaks: 'a snapshot replaces entries that it does not contain',
   },
   {

@@ -6,6 +6,8 @@ export interface Mutant {
   readonly replace: string;
   /** What this does to the store, in words. */
   readonly breaks: string;
+  /** Set if only an `assert` reports it. The other mutants run without those. */
+  readonly needsAssertions?: true;
   /** Why no checker can report it, where that is known. */
   readonly escapes?: string;
 }

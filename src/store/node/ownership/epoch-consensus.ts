@@ -1,3 +1,4 @@
+import { assert } from '../../../base/lib/assert.ts';
 import { drawBelow, type RandomStream } from '../../../base/lib/random.ts';
 import type { NodeId } from '../../../base/model/ids.ts';
 import { addTicks, type Tick, type Ticks } from '../../../base/model/time.ts';
@@ -145,6 +146,12 @@ export class EpochConsensus {
       const higher = this.#vote?.promised;
       return effects.send(from, higher === undefined ? reply : { ...reply, higher });
     }
+    const earlier = this.#vote?.slot === nextVote.slot ? this.#vote.promised : nextVote.promised;
+    assert(
+      compareVersion(nextVote.promised, earlier) >= 0,
+      'a vote breaks a promise about epoch',
+      nextVote.slot,
+    );
     this.#vote = nextVote;
     this.#options.log.append({ kind: 'vote', vote: nextVote }, effects);
     this.#options.log.sendWhenDurable({ to: from, message: reply }, effects);

@@ -1,3 +1,4 @@
+import { assert } from '../../../../base/lib/assert.ts';
 import { lowerBound } from '../../../../base/lib/lower-bound.ts';
 import type { NodeId } from '../../../../base/model/ids.ts';
 import { earliest, isAfter, type Tick } from '../../../../base/model/time.ts';
@@ -355,7 +356,9 @@ export class HeartbeatTable implements MembershipView {
     const incarnations = this.#memberRows.incarnations.slice();
     const seats = this.#memberRows.seats.slice();
     const hasSeatChanged = seats[row] !== listMembers.seats[listRow];
-    incarnations[row] = listMembers.incarnations[listRow] as number;
+    const incarnation = listMembers.incarnations[listRow] as number;
+    assert(incarnation > (incarnations[row] as number), 'the incarnation of a member falls to', incarnation);
+    incarnations[row] = incarnation;
     seats[row] = listMembers.seats[listRow] as number;
     this.#memberRows = createMemberRows(this.#memberRows.ids, incarnations, seats);
     // Heartbeats restart with each incarnation, so the next one must count as newer.

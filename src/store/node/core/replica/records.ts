@@ -1,8 +1,10 @@
+import { assert } from '../../../../base/lib/assert.ts';
 import { ChurnMap } from '../../../../base/lib/churn-map.ts';
 import { compareText } from '../../../../base/lib/order.ts';
 import { mergeSorted } from '../../../../base/lib/sorted-texts.ts';
 import type { Key } from '../../../../base/model/ids.ts';
 import type { StoredRecord } from '../../../../base/model/record.ts';
+import { isNewer } from '../../../../base/model/record.ts';
 import type { CoreEffects } from '../effect.ts';
 import type { RecordLog } from './record-log.ts';
 
@@ -59,6 +61,7 @@ export class Records {
   }
 
   put(record: StoredRecord, effects: CoreEffects): void {
+    assert(isNewer(record, this.getNewest(record.key)), 'a record would replace a newer one:', record.key);
     this.unsyncedRecords.set(record.key, record);
     this.log.append({ kind: 'put', record }, effects);
   }

@@ -1,6 +1,6 @@
 import { assert } from '../../../../base/lib/assert.ts';
 import type { Key, NodeId } from '../../../../base/model/ids.ts';
-import { getZone } from '../membership/seat.ts';
+import { getWeight, getZone } from '../membership/seat.ts';
 import { keyHigh, keyPosition } from './position.ts';
 import type { RingMembers } from './ring-members.ts';
 import { findTokenAtOrAfter, mergeTokens, placeTokens, type Tokens } from './tokens.ts';
@@ -155,7 +155,10 @@ export class Ring implements ReplicaPlacement {
       seats: members.seats.filter((_, index) => !unchangedIds.has(members.ids[index] as number)),
     };
     const newTokens = placeTokens(newMembers, tokensPerNode);
-    return mergeTokens(this.#tokens, (owner) => unchangedIds.has(owner), newTokens);
+    const tokens = mergeTokens(this.#tokens, (owner) => unchangedIds.has(owner), newTokens);
+    const weight = members.seats.reduce((sum, seat) => sum + getWeight(seat), 0);
+    assert(tokens.owners.length === weight * tokensPerNode, 'the tokens of a ring depend on the ring before');
+    return tokens;
   }
 }
 
