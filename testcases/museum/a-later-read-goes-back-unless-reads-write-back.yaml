@@ -1,6 +1,6 @@
 title: A later read returns no older value, where a read gives a quorum what it answers
 why: >-
-  src/store/node/core/coordinator/coordinator.ts: a read is answered only when W replicas are known to hold the value; stale
+  src/store/node/core/coordinator/quorum-read.ts: a read is answered only when W replicas are known to hold the value; stale
   ones are written back first. n3 cannot do that in time, and shows nothing; so n5 may show the older value
 source: Attiya, Bar-Noy, Dolev, Sharing memory robustly in message-passing systems, JACM 1995, §3
 cluster: { nodes: 5, replicas: 3, tokens: 64 }

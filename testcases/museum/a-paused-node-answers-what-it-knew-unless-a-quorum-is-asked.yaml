@@ -1,6 +1,6 @@
 title: A node that wakes from a pause answers what others wrote meanwhile, where a quorum is asked
 why: >-
-  src/store/node/core/coordinator/coordinator.ts: a read is decided by R answers, never by the own copy alone. The pause is shorter
+  src/store/node/core/coordinator/quorum-read.ts: a read is decided by R answers, never by the own copy alone. The pause is shorter
   than the time after which the sleeper would remove its peers
 source: etcd issue 20418, Stale reads caused by process pausing, 2025
 seed: 1

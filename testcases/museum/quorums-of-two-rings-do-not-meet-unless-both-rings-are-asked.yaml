@@ -1,6 +1,6 @@
 title: While a change is pending, each write is at quorums of both rings
 why: >-
-  src/store/node/core/ring/key-quorum.ts: the write needs two of n1, n2 and n3 too, whatever becomes of the change
+  src/store/node/ring/joint-ring.ts: the write needs two of n1, n2 and n3 too, whatever becomes of the change
 source: >-
   Scylla issue 20458; Ongaro, Ousterhout, Raft, ATC 2014, §6 (joint consensus)
 seed: 42

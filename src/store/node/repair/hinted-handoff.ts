@@ -15,7 +15,7 @@ const MAX_BATCH_SIZE = 256;
 
 /**
  * The keeper side of hinted handoff: stores writes that another replica (the hint's "owner") missed while it
- * was unreachable, and delivers them when it is back. `HintSender` is the coordinator side.
+ * was unreachable, and delivers them when it is back. `HintedWrite` is the coordinator side.
  *
  * Hints are kept in the write-ahead log. They are best effort, and are dropped if they expire or exceed
  * `hintBytes`. Each owner gets one batch per interval as an ordinary `store` message. The batch size doubles
