@@ -113,7 +113,7 @@ export class ClusterReplica extends Replica {
 
   protected override judge(message: Replicate, storedRecord: StoredRecord | undefined): WriteJudgement {
     return (
-      judgeWithPromises(message, this.#findKnownForWrite(message.record)) ??
+      judgeWithPromises(message, this.#findKnownForWrite(message.record, storedRecord)) ??
       super.judge(message, storedRecord)
     );
   }
@@ -153,9 +153,9 @@ export class ClusterReplica extends Replica {
     return this.#findKnown(entry).floor !== undefined;
   }
 
-  #findKnownForWrite(record: StoredRecord): KnownVersions {
+  #findKnownForWrite(record: StoredRecord, storedRecord?: StoredRecord): KnownVersions {
     const promised = this.store.applyBallotFloor(record.version, this.#getPromisedBallot(record.key));
-    return findKnownVersions(record, this.store, this.#purgeGuard, promised);
+    return findKnownVersions(record, this.store, this.#purgeGuard, promised, storedRecord);
   }
 
   #findKnown(entry: KeyVersion): KnownVersions {

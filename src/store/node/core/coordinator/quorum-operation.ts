@@ -1,6 +1,5 @@
 import { assert } from '../../../../base/lib/assert.ts';
 import type { NodeId, RequestId } from '../../../../base/model/ids.ts';
-import { NO_NODES } from '../../../../base/model/ids.ts';
 import type { Operation, OperationResult } from '../../../../base/model/operation.ts';
 import { UNAVAILABLE } from '../../../../base/model/operation.ts';
 import type { Tick, Ticks } from '../../../../base/model/time.ts';
@@ -35,10 +34,10 @@ export abstract class QuorumOperation implements ClientRequest {
   targets = ANY_INCARNATION;
   stage: 'asking' | 'repairing' | 'refused' | 'replied' = 'asking';
   protected readonly host: OperationHost;
-  protected succeeded = NO_NODES;
+  protected readonly succeeded: NodeId[] = [];
   /** The replicas that have refused, or that the failure detector has removed. */
-  #failed = NO_NODES;
-  protected refused = NO_NODES;
+  readonly #failed: NodeId[] = [];
+  protected readonly refused: NodeId[] = [];
 
   constructor(host: OperationHost, clientRequest: ClientRequest, keyQuorum: KeyQuorum) {
     this.host = host;
@@ -77,7 +76,7 @@ export abstract class QuorumOperation implements ClientRequest {
   restart(keyQuorum: KeyQuorum): void {
     this.keyQuorum = keyQuorum;
     this.stage = 'asking';
-    this.succeeded = this.#failed = this.refused = NO_NODES;
+    for (const tally of [this.succeeded, this.#failed, this.refused]) tally.length = 0;
     this.ask();
   }
 
@@ -114,9 +113,9 @@ export abstract class QuorumOperation implements ClientRequest {
   /** Returns false for a duplicate, or a reply from a node that was not asked. */
   protected count(replica: NodeId, outcome: 'success' | 'refusal' | 'removed'): boolean {
     if (!this.isAwaited(replica)) return false;
-    if (outcome === 'success') this.succeeded = [...this.succeeded, replica];
-    else this.#failed = [...this.#failed, replica];
-    if (outcome === 'refusal') this.refused = [...this.refused, replica];
+    if (outcome === 'success') this.succeeded.push(replica);
+    else this.#failed.push(replica);
+    if (outcome === 'refusal') this.refused.push(replica);
     return true;
   }
 

@@ -60,8 +60,9 @@ export class Records {
       if (!this.droppingKeys.has(key) || this.getNewest(key) !== undefined) yield key;
   }
 
-  put(record: StoredRecord, effects: CoreEffects): void {
-    assert(isNewer(record, this.getNewest(record.key)), 'a record would replace a newer one:', record.key);
+  /** @param replaced the key's newest record, if the caller has just looked it up */
+  put(record: StoredRecord, effects: CoreEffects, replaced = this.getNewest(record.key)): void {
+    assert(isNewer(record, replaced), 'a record would replace a newer one:', record.key);
     this.unsyncedRecords.set(record.key, record);
     this.log.append({ kind: 'put', record }, effects);
   }

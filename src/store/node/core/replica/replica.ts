@@ -54,7 +54,7 @@ export class Replica {
     const success = judgement === 'applied';
     if (!success) this.#refusals.add(record, judgement);
     // A duplicate counts as applied without being stored.
-    else if (isNewer(record, storedRecord)) this.store.put(record, effects);
+    else if (isNewer(record, storedRecord)) this.store.put(record, effects, storedRecord);
     const newest = success ? version : this.findHigherVersion(record, judgement);
     const reply: CoreMessage = { kind: 'replicated', request, judgement, version: newest };
     const note: CoreNote = { kind: 'operation-judged', request, verb, success, key, value, version };
