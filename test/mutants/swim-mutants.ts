@@ -14,8 +14,8 @@ export const SWIM_MUTANTS: readonly Mutant[] = [
   {
     name: 'foreign-cluster-accepted',
     file: 'src/store/node/core/membership/membership.ts',
-    find: 'return cluster !== this.#options.settings.cluster;',
-    replace: 'return cluster !== this.#options.settings.cluster && false;',
+    find: "return (message.cluster ?? '') !== this.#cluster;",
+    replace: "return (message.cluster ?? '') !== this.#cluster && false;",
     breaks: 'two clusters that share an introducer become one',
   },
   {

@@ -14,6 +14,7 @@ import { type MembershipMessage, withClusterName } from './membership-message.ts
  */
 export class Membership {
   readonly #options: DetectorOptions;
+  readonly #cluster: string;
   readonly #detector: FailureDetector;
   readonly #introducerSchedule: IntroducerSchedule;
   /** Whether another node has admitted this one. */
@@ -22,6 +23,7 @@ export class Membership {
   constructor(options: DetectorOptions, detector: FailureDetector) {
     const { id, introducers, membersBeforeRestart, settings, random } = options;
     this.#options = options;
+    this.#cluster = settings.cluster;
     this.#detector = detector;
     const contacts = new Set([...introducers, ...membersBeforeRestart.keys()]);
     contacts.delete(id);
@@ -72,12 +74,12 @@ export class Membership {
     this.#detector.onTimer(instance, now, effects);
   }
 
-  protected isFromOtherCluster({ cluster = '' }: ClusterName): boolean {
-    return cluster !== this.#options.settings.cluster;
+  protected isFromOtherCluster(message: ClusterName): boolean {
+    return (message.cluster ?? '') !== this.#cluster;
   }
 
   protected refuse(node: NodeId, effects: CoreEffects): void {
-    effects.send(node, withClusterName({ kind: 'refused' }, this.#options.settings.cluster));
+    effects.send(node, withClusterName({ kind: 'refused' }, this.#cluster));
   }
 
   protected onAdmitted(effects: CoreEffects): void {
