@@ -94,3 +94,16 @@ expect: { register: monotonic reads and read your writes, quorum-reads: holds, q
     );
   });
 }
+
+test('a create with judgeByQuorum is refused, and not stored, if W replicas do not exist', (t) => {
+  const text = `title: a
+cluster: { nodes: 2 }
+settings: { readQuorum: 1, writeQuorum: 3, agreedRing: off, judgeByQuorum: on }
+faults: [{ at: 300, operation: { create: k, value: v } }]
+end: 900`;
+  const results: unknown[] = [];
+  simulate(buildScenario(parseScenario(text, 'a.yaml'), 1), {
+    onRareEvent: (event) => void (event.kind === 'replied' && results.push(event.outcome)),
+  });
+  t.deepEqual(results, [{ kind: 'failed', reason: 'unavailable' }]);
+});

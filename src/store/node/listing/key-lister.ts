@@ -68,9 +68,9 @@ export class KeyLister {
   ): void {
     const members = [...this.#view.members] as NodeId[];
     const { currentRing } = this.#view;
-    const settings = { replicas: this.#settings.replicas, quorum: this.#view.countNeeded('read') };
+    const settings = { replicas: this.#settings.replicas, quorum: this.#view.countNeeded('larger') };
     const isJointQuorum = (key: Key, nodes: readonly NodeId[]): boolean =>
-      this.#view.getQuorum(key, 'read').isReachedBy(nodes);
+      this.#view.getQuorum(key, 'larger').isReachedBy(nodes);
     this.#pages.set(request, {
       ...progress,
       round: new PendingListing(

@@ -48,7 +48,7 @@ export class OpenPolls implements PeekSource {
     const poll = ++this.lastPoll;
     const replicas = new Set<NodeId>();
     for (const key of keys) {
-      const quorum = this.#view.getQuorum(key, 'write');
+      const quorum = this.#view.getQuorum(key, 'larger');
       const [unasked, silent] = [new Set(quorum.replicas), new Set(quorum.replicas)];
       const tally = new QuorumPoll([key], () => quorum);
       this.#keys.set(key, { poll, quorum, tally, unasked, silent, wasLeftOut: false, isOverdue: false });

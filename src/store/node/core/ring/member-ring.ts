@@ -9,8 +9,8 @@ import type { ReplicaPlacement, Ring } from './ring.ts';
 import type { RingCache } from './ring-cache.ts';
 import type { RingMembers } from './ring-members.ts';
 
-/** How many of a key's replicas must succeed: one, R, W, or the most of R, W and a majority. */
-export type QuorumSize = 'one' | 'read' | 'write' | 'majority';
+/** How many of a key's replicas must succeed: one, R, W, the larger of those two, or that and at least a majority. */
+export type QuorumSize = 'one' | 'read' | 'write' | 'larger' | 'majority';
 
 /** The ring as one node sees it now: that of the members which its failure detector knows. It is built at its first use. */
 export class MemberRing {
@@ -53,7 +53,7 @@ export class MemberRing {
     return new RingQuorum(
       replicas,
       this.countNeeded(size),
-      this.countNeeded(size === 'read' ? 'write' : size),
+      this.countNeeded(size === 'read' || size === 'larger' ? 'write' : size),
     );
   }
 
@@ -61,6 +61,7 @@ export class MemberRing {
   countNeeded(size: QuorumSize): number {
     const { settings } = this;
     if (size === 'majority') return Math.max(getLargerQuorum(settings), majorityOf(settings.replicas));
+    if (size === 'larger') return getLargerQuorum(settings);
     return size === 'one' ? 1 : getQuorumSize(settings, size);
   }
 
