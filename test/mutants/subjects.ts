@@ -110,6 +110,7 @@ export const SUBJECTS: readonly Subject[] = [
       LATE_WRITES_AFTER_PURGE,
       LATE_REPAIR_AFTER_PURGE,
       EXPIRY_WITH_SKEW,
+      readHunt('missed overwrite'),
     ],
   },
   { mutants: RETIREMENT_MUTANTS, hunts: [readSwarmHunt('retired-promises')] },
