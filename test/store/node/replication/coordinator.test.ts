@@ -251,14 +251,15 @@ test('with judgeByQuorum, replicas without a record let a create go on, also whe
   t.deepEqual(kinds(node.receive(second, absent)), ['replicate', 'replicate', 'replicate']);
 });
 
-test('a conditional write checks its precondition at R replicas, and succeeds at W', (t) => {
+test('a conditional write checks its precondition at the larger of R and W, and succeeds at W', (t) => {
   const node = createIntroducer(6, { ...CLASSIC, judgeByQuorum: true, readQuorum: 1, writeQuorum: 3 });
   const key = node.findKey((replicas) => !replicas.includes(nodeId(1)));
   const replicas = node.node.getReplicas(key);
   node.request(REQUEST, { kind: 'create', key, value: 'a' });
+  const absent: Message = { kind: 'fetched', request: REQUEST, record: undefined };
   t.deepEqual(
-    receivers(node.receive(replicas[0] ?? 0, { kind: 'fetched', request: REQUEST, record: undefined })),
-    replicas,
+    replicas.map((replica) => receivers(node.receive(replica, absent))),
+    [[], [], replicas],
   );
   t.deepEqual(
     replicas.map((replica) => replies(node.receive(replica, replicated('applied'))).length),
