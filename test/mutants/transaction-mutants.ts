@@ -113,7 +113,7 @@ export const TRANSACTION_SHORTCUT_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'spare-replica-accepts',
-    file: 'src/store/node/replication/consensus-register.ts',
+    file: 'src/store/node/replication/send-accept.ts',
     find: 'proposal.sendRequest(effects, hasSpares ? replicas',
     replace:
       'if (hasSpares) proposal.acceptedBy.push(...replicas.filter(isSpare));\nproposal.sendRequest(effects, hasSpares ? replicas',
