@@ -5,11 +5,12 @@
  * | state       | from  | admitted                                                                         |
  * | ----------- | ----- | -------------------------------------------------------------------------------- |
  * | `free`      |       | everything                                                                       |
- * | `full`      | 95 %  | no longer values; tokens, promises and lineages may still grow, into the reserve |
+ * | `full`      | 95 %  | writes that add no key and enlarge no value; their lineages use the reserve      |
  * | `exhausted` | 110 % | only what cannot grow: reads, plain deletions, and plain overwrites              |
  *
  * Invariant: the data passes the end of the reserve only by the requests in progress, and by the lineages of
- * `UNSETTLED_TOMBSTONES` deletions.
+ * `UNSETTLED_TOMBSTONES` deletions. Repairs can add the tombstones of keys that the node lacks, and cells up to
+ * `CELL_SHARE`.
  */
 import type { NodeId } from '../../base/model/ids.ts';
 import { type Operation, writtenValue } from '../../base/model/operation.ts';
