@@ -7,7 +7,7 @@ import type { Operation } from '../../../base/model/operation.ts';
 import { writtenValue } from '../../../base/model/operation.ts';
 import type { AtomicClientsWorld, CallEvent } from '../../../sim/clients/atomic-clients.ts';
 import { borrowClient } from '../../../sim/clients/borrow-client.ts';
-import type { ClientOperation } from '../../../sim/clients/clients.ts';
+import type { ClientOperation } from '../../../sim/clients/clients-world.ts';
 import type { Route } from '../../../sim/clients/cluster-client.ts';
 import { numberSession } from '../../../sim/clients/cluster-client.ts';
 import type { LeaderWorld } from '../../../sim/clients/leader-watch.ts';
