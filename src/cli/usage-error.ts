@@ -1,5 +1,7 @@
 import { findSimilarName } from '../base/lib/similar-name.ts';
 import { formatCount } from '../base/lib/words.ts';
+import { SCENARIO_NAMES } from '../runner/run/variation.ts';
+import { CLASSIC } from '../store/node/profiles.ts';
 import { hasCredentials } from './credentials.ts';
 
 /** Returns a friendlier message, or `undefined` to keep the original. */
@@ -65,7 +67,15 @@ function explainUnknownArgument(names: readonly string[], { args, flags }: Comma
     return hasCredentials(args) ? 'there is one argument too many' : `'${name}' is one argument too many`;
   const suggestion = flags.find((flag) => flag === SYNONYMS[name]) ?? findSimilarName(name, flags);
   const hint = suggestion === undefined ? '' : ` (did you mean --${suggestion}?)`;
-  return `there is no flag ${typedFlag.split('=')[0]}${hint}`;
+  return `there is no flag ${typedFlag.split('=')[0]}${findOtherWay(name, flags) ?? hint}`;
+}
+
+/** Points to the command or flag that does what an unknown flag asks for. */
+function findOtherWay(name: string, flags: readonly string[]): string | undefined {
+  if (name === 'seeds' && flags.includes('seed'))
+    return '; for one seed write --seed N, and for many: sweep FILE --seeds N';
+  const isSetting = SCENARIO_NAMES.includes(name) || Object.hasOwn(CLASSIC, name);
+  return isSetting && flags.includes('set') ? `; write --set ${name}=VALUE` : undefined;
 }
 
 /** Returns the names under which yargs may report an argument: `no-color` and `color` for `--no-color`. */

@@ -1,9 +1,11 @@
 /** Converts valibot's issues into user-facing errors with a source position, a problem and the allowed values. */
 import type * as v from 'valibot';
 import { findSimilarName } from '../../../base/lib/similar-name.ts';
+import { joinWithOr } from '../../../base/lib/words.ts';
 import type { FieldDiagnostic } from '../scenario-error.ts';
+import { createOutline, type Outline, type OutlineField } from './outline.ts';
 import { findPlace, type Path, type PositionTree } from './positions.ts';
-import { getHints, type Hints } from './schema-builders.ts';
+import { getHints, type Hints, type Schema } from './schema-builders.ts';
 import { CUSTOM_PROBLEM } from './with-check.ts';
 
 /** An error in a field of a scenario file. */
@@ -28,13 +30,14 @@ const MAX_SHOWN_LENGTH = 40;
 export function convertIssue(
   issue: v.BaseIssue<unknown>,
   positions: PositionTree,
+  fileSchema: Schema,
 ): readonly SchemaDiagnostic[] {
   const items = issue.path ?? [];
   const path = items.map(({ key }) => (typeof key === 'number' ? key : String(key)));
   const lastItem = items.at(-1);
   // `expected: 'never'` is how valibot marks an unknown key.
   if (lastItem?.origin === 'key' && issue.expected === 'never')
-    return findUnknownKeys(lastItem, path.slice(0, -1), issue, positions);
+    return findUnknownKeys(lastItem, path.slice(0, -1), issue, positions, fileSchema);
   return [createDiagnostic(issue, path, positions)];
 }
 
@@ -44,22 +47,39 @@ function findUnknownKeys(
   path: Path,
   issue: v.BaseIssue<unknown>,
   positions: PositionTree,
+  fileSchema: Schema,
 ): readonly SchemaDiagnostic[] {
   const allowedKeys = getHints(issue).words ?? [];
   const keys = new Set([String(firstUnknown.key), ...Object.keys(firstUnknown.input as object)]);
   return [...keys]
     .filter((key) => !allowedKeys.includes(key))
     .map((key) => {
+      // A name within a fault or a service may be that of a section's field by chance.
+      const forms = path.length <= 1 ? listForms(key, fileSchema) : [];
       const similarKey = findSimilarName(key, allowedKeys);
       const hint = similarKey === undefined ? '' : ` (did you mean ${similarKey}?)`;
       return {
         path: [...path, key],
         place: findPlace(positions, [...path, key], 'key'),
         problem: `unknown name ${truncate(key)}${hint}`,
-        allowed: issue.message,
+        allowed: forms.length === 0 ? issue.message : joinWithOr(forms),
         unknownKeyParent: path.join(' '),
       };
     });
+}
+
+/** Returns the ways to write a field whose name is right, but stands in the wrong section, or has dots as in `cluster.nodes`. */
+function listForms(key: string, fileSchema: Schema): readonly string[] {
+  const name = key.split('.').at(-1);
+  const listFields = (outline: Outline): readonly OutlineField[] => {
+    if (outline.kind === 'union') return outline.options.flatMap(listFields);
+    return outline.kind === 'object' ? outline.fields : [];
+  };
+  return listFields(createOutline(fileSchema)).flatMap((section) => {
+    if (section.name === name) return `${name}: … at the top level`;
+    const hasField = listFields(section.value).some((field) => field.name === name);
+    return hasField ? `${section.name}: { ${name}: … }` : [];
+  });
 }
 
 function createDiagnostic(
@@ -102,6 +122,8 @@ const TICKS_PER_UNIT: Readonly<Record<string, number>> = {
 
 /** Returns a hint to append to an error: the tick count for a value like `5s`, or the nearest allowed word. */
 function suggestCorrection(input: unknown, hints: Hints): string {
+  const advice = hints.advise?.(input);
+  if (advice !== undefined) return ` (${advice})`;
   if (typeof input !== 'string') return '';
   // Matches a trailing number with a unit, such as `5s` or `1.5 min`.
   const [, digits = '', unit = ''] = /(?:^|\s)(\d+(?:\.\d+)?) ?([a-z]+)$/.exec(input) ?? [];

@@ -7,21 +7,24 @@ import { choice, listOf, objectOf, required, scalar } from './schema-builders.ts
 const RANK_NAMES = ['primary', 'secondary', 'tertiary'];
 const MAX_RANKS = 100;
 
-/** A position in a key's list of replicas, given by name or as an index from 0. */
-const rank = scalar<number>(
-  (input) => {
-    const rankIndex = typeof input === 'string' ? RANK_NAMES.indexOf(input) : -1;
-    if (rankIndex !== -1) return rankIndex;
-    return typeof input === 'number' && Number.isInteger(input) && input >= 0 && input < MAX_RANKS
-      ? input
-      : undefined;
+/** Parses a position in a key's list of replicas, given as an index from 0 or by name. Reports print names in capitals. */
+export function parseRank(input: unknown): number | undefined {
+  const index = typeof input === 'string' ? RANK_NAMES.indexOf(input.toLowerCase()) : input;
+  return typeof index === 'number' && Number.isInteger(index) && index >= 0 && index < MAX_RANKS
+    ? index
+    : undefined;
+}
+
+const rank = scalar<number>(parseRank, {
+  allowed: `${joinWithOr(RANK_NAMES)}, or an index from 0`,
+  words: RANK_NAMES,
+  json: {
+    anyOf: [
+      { enum: RANK_NAMES.flatMap((name) => [name, name.toUpperCase()]) },
+      { type: 'integer', minimum: 0 },
+    ],
   },
-  {
-    allowed: `${joinWithOr(RANK_NAMES)}, or an index from 0`,
-    words: RANK_NAMES,
-    json: { anyOf: [{ enum: RANK_NAMES }, { type: 'integer', minimum: 0 }] },
-  },
-);
+});
 const rankList = listOf(rank, 'a list of ranks: primary, secondary, tertiary, 3 …', 1);
 const oneRank = v.pipe(
   rank,

@@ -5,6 +5,7 @@ import {
   chosenByAct,
   leadingHost,
   oneRandomHost,
+  parseRank,
   replicasOfKey,
 } from './host-selectors.ts';
 import { integer } from './scalars.ts';
@@ -17,12 +18,29 @@ import { withCheck } from './with-check.ts';
  */
 export function createHostSchemas(hostCount: number, customNames: readonly string[] = []) {
   const allowedNames = describeHostNames(hostCount, customNames);
+  // Reports call a host of the store `node 3`. Where hosts have other names, a bare number would be ambiguous.
+  const parseNumber = (input: unknown): number | undefined =>
+    customNames.length === 0 ? parsePrintedName(input) : parseDefaultName(input);
   const host = scalar<number>(
-    (input) => parseCustomName(input, customNames) ?? parseDefaultName(input, hostCount),
+    (input) => {
+      const number = parseCustomName(input, customNames) ?? parseNumber(input);
+      return number !== undefined && number <= hostCount ? number : undefined;
+    },
     {
       allowed: allowedNames,
       words: customNames,
-      json: { type: 'string', pattern: '^[a-z][a-z0-9_-]*[0-9]$' },
+      advise: (input) => {
+        if (parseRank(input) !== undefined && typeof input === 'string')
+          return `for a replica of the key k, write { replicas-of: k, ranks: ${input} }`;
+        const number = customNames.length === 0 ? parseNumber(input) : undefined;
+        return number === undefined ? undefined : `for that host, write cluster: { nodes: ${number} }`;
+      },
+      json: {
+        anyOf: [
+          { type: 'string', pattern: '^([a-z][a-z0-9_-]*|node [0-9]*)[0-9]$' },
+          { type: 'integer', minimum: 1 },
+        ],
+      },
     },
   );
   const hostList = withCheck(
@@ -83,10 +101,14 @@ function describeHostNames(hostCount: number, customNames: readonly string[]): s
 }
 
 /** Parses a name such as `n3` to its host number. */
-function parseDefaultName(input: unknown, hostCount: number): number | undefined {
-  if (typeof input !== 'string' || !/^n[1-9]\d{0,5}$/.test(input)) return undefined;
-  const hostNumber = Number(input.slice(1));
-  return hostNumber <= hostCount ? hostNumber : undefined;
+function parseDefaultName(input: unknown): number | undefined {
+  return typeof input === 'string' && /^n[1-9]\d{0,5}$/.test(input) ? Number(input.slice(1)) : undefined;
+}
+
+/** Also accepts `3` and `node 3`. */
+function parsePrintedName(input: unknown): number | undefined {
+  if (typeof input === 'number') return parseDefaultName(`n${input}`);
+  return typeof input === 'string' ? parseDefaultName(input.replace(/^node /, 'n')) : undefined;
 }
 
 function parseCustomName(input: unknown, names: readonly string[]): number | undefined {

@@ -31,11 +31,12 @@ export function validateScenarioFile(
   { value: content, positions, diagnostics }: YamlFile,
   settingsField: SettingsField,
 ): ScenarioFile {
-  const result = v.safeParse(getSchema(content, settingsField), content);
+  const schema = getSchema(content, settingsField);
+  const result = v.safeParse(schema, content);
   if (!result.success)
     throwIfErrors([
       ...diagnostics,
-      ...removeFollowOnErrors(result.issues.flatMap((issue) => convertIssue(issue, positions))),
+      ...removeFollowOnErrors(result.issues.flatMap((issue) => convertIssue(issue, positions, schema))),
     ]);
   // A failed parse has thrown above, so these assertions only narrow the types.
   assert(result.success, 'every issue of the schema has a diagnostic');

@@ -4,7 +4,7 @@ import { parseIsoTime } from '../../../base/lib/calendar.ts';
 import { joinWithOr } from '../../../base/lib/words.ts';
 import type { Level } from '../../../base/model/operation.ts';
 import { ALLOWED_SHARES, parseRate, parseShare } from './exact-ratio.ts';
-import { scalar } from './schema-builders.ts';
+import { type Hints, scalar } from './schema-builders.ts';
 
 const MAX_TICK = 100_000_000;
 const MAX_ACT_NUMBER = 2_000_000_000;
@@ -13,15 +13,21 @@ const MAX_ACT_NUMBER = 2_000_000_000;
  * An integer from `min` to `max`.
  * @param unit what the number counts, for help and error messages
  */
-export function integer(min: number, max: number, unit?: 'ticks') {
+export function integer(min: number, max: number, unit?: 'ticks', advise?: Hints['advise']) {
   const allowed = describeInteger(min, max, unit);
   return scalar<number>(
     (input) =>
       typeof input === 'number' && Number.isInteger(input) && input >= min && input <= max
         ? input
         : undefined,
-    { allowed, unit, json: { type: 'integer', minimum: min, maximum: max } },
+    { allowed, unit, advise, json: { type: 'integer', minimum: min, maximum: max } },
   );
+}
+
+/** For a field that takes a number or a range. `--set` writes a range as `1..10`. */
+export function adviseOnRange(input: unknown): string | undefined {
+  const [, min, max] = (typeof input === 'string' && /^(\d+) ?(?:\.{2,3}|-|to) ?(\d+)$/.exec(input)) || [];
+  return min && `write { min: ${min}, max: ${max} }`;
 }
 
 /** Describes the values that `integer` accepts: `a whole number of ticks from 1 to 10`. */

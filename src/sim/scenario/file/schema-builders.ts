@@ -17,6 +17,8 @@ export interface Hints {
   /** The valid keywords or keys. */
   readonly words?: readonly string[];
   readonly unit?: 'ticks' | undefined;
+  /** Returns what to write instead of a value that shows what the user has meant. */
+  readonly advise?: ((input: unknown) => string | undefined) | undefined;
 }
 
 /** valibot's issues have no field for data of ours. */

@@ -7,7 +7,7 @@ import * as v from 'valibot';
 import { DEFAULT_SWARM_KINDS, SWARM_KINDS } from '../swarm/kinds.ts';
 import { actionName } from './action-fields.ts';
 import { MAX_HOST_COUNT } from './cluster-fields.ts';
-import { boolean, describeInteger, integer, oneOf, share } from './scalars.ts';
+import { adviseOnRange, boolean, describeInteger, integer, oneOf, share } from './scalars.ts';
 import { choice, listOf, objectOf, optional, required, valueOrObject } from './schema-builders.ts';
 import { checkRange, withCheck } from './with-check.ts';
 
@@ -15,7 +15,7 @@ import { checkRange, withCheck } from './with-check.ts';
 function range(min: number, max: number, unit?: 'ticks') {
   const bound = integer(min, max, unit);
   const singleValue = v.pipe(
-    bound,
+    integer(min, max, unit, adviseOnRange),
     v.transform((value) => ({ min: value, max: value })),
   );
   const minToMax = withCheck(
