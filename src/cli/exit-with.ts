@@ -9,6 +9,7 @@ import { sanitizeOutput } from '../sim/trace/format/name.ts';
 import { CustomProtocolError, type ErrorFacts } from '../systems/sandbox/custom-protocol-error.ts';
 import { maskCredentials } from './credentials.ts';
 import { err } from './output.ts';
+import { toSourceStack } from './source-stack.ts';
 
 /** Sets the exit status once the command settles, printing its error if it rejects. */
 export function exitWith(command: Promise<ExitStatus>, args: readonly string[]): void {
@@ -42,7 +43,7 @@ export function printError(error: unknown, args: readonly string[]): ExitStatus 
     return EXIT.badInput;
   }
   err.line('This is a bug in Orrery. Keep these lines and your input files, which reproduce it:');
-  err.line(cause instanceof Error ? (cause.stack ?? cause.message) : String(cause));
+  err.line(cause instanceof Error ? toSourceStack(cause.stack ?? cause.message) : String(cause));
   const command =
     internalError?.command ?? [applicationCommand(), ...maskCredentials(args).map(quote)].join(' ');
   err.line(`reproduce: ${command}`);
