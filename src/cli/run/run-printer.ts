@@ -14,6 +14,7 @@ import type { RunListeners } from '../../runner/run/simulate.ts';
 import { findScripts, type Played } from '../../sim/nemesis/interpreter.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
+import { listRemarks } from '../../store/simulated/idle-settings.ts';
 import { err } from '../output.ts';
 import { createActDetails } from './act-details.ts';
 import type { FailureText } from './format-failed-run.ts';
@@ -51,7 +52,7 @@ export class RunPrinter {
   printDuring<Result>(run: (listeners: Pick<RunListeners, 'onRareEvent' | 'onPlayed'>) => Result): Result {
     const { kind, name } = this.#testcase;
     const scenario = this.#scenario;
-    const remarks = [...scenario.remarks, ...this.#notes];
+    const remarks = [...listRemarks(scenario), ...this.#notes];
     this.#head = RUN_FORMATTERS[kind].formatHead(name, { ...scenario, remarks }, this.#paint);
     this.#print(this.#head);
     const printActs = this.#isCluster

@@ -55,6 +55,7 @@ function runEverySeed(measured: readonly TestcaseText[], plan: SweepPlan): Promi
     ...options,
     ...(isBlocked && { seeds: { ...options.seeds, to: options.seeds.from } }),
     testcaseCount: testcases.length,
+    listsSeeds: testcases[0]?.set !== undefined,
     // With a queue, the real count is only known once workers connect.
     workerCount: target.kind === 'workers' ? target.size : 1,
     executor: createExecutor(testcases, measured, target),

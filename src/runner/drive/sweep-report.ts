@@ -5,13 +5,13 @@ import { relativeToCwd } from '../open/examples.ts';
 import { formatRunCommand } from '../open/run-command.ts';
 import type { Testcase } from '../open/testcase.ts';
 import { formatExperimentChart } from '../report/experiment/chart.ts';
-import { formatExperimentCsv } from '../report/experiment/table.ts';
+import { formatExperimentCsv, formatSeedsCsv } from '../report/experiment/csv-tables.ts';
 import { formatJUnit } from '../report/sweep-junit.ts';
 import { formatSweepJson, type SweepReport } from '../report/sweep-result.ts';
 import { formatProgress, type SweepThroughput } from '../report/terminal/sweep.ts';
 import type { AcceptedKeys } from '../search/accepted/accepted-keys.ts';
 import { isUnlimited } from '../search/sweep/bounds.ts';
-import { CHART_FILE, TABLE_FILE } from '../search/sweep/fact-tally.ts';
+import { CHART_FILE, SEEDS_FILE, TABLE_FILE } from '../search/sweep/fact-tally.ts';
 import { summaryPath } from '../search/sweep/resume.ts';
 import { combineDigests, type TestcaseSummary } from '../search/sweep/summary.ts';
 import type { SweepProgress, SweepSummary } from '../search/sweep/sweep.ts';
@@ -43,6 +43,7 @@ export class SweepReporter {
     );
     if (testcases[0]?.set === undefined) return;
     this.#files.add(join(folder, TABLE_FILE), formatExperimentCsv, OUT_ADVICE);
+    this.#files.add(join(folder, SEEDS_FILE), formatSeedsCsv, OUT_ADVICE);
     this.#files.add(
       join(folder, CHART_FILE),
       (report) => formatExperimentChart(report, relativeToCwd),

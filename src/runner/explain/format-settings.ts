@@ -3,12 +3,12 @@ import type { Level } from '../../base/model/operation.ts';
 import { doQuorumsOverlap, getQuorumSize } from '../../base/model/quorums.ts';
 import { describeLatency } from '../../sim/scenario/faults/links/latency.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { listSettingRemarks } from '../../sim/scenario/setting-remarks.ts';
 import { type Coherence, canServe } from '../../store/node/cache/cache-settings.ts';
 import { majorityOfReplicas } from '../../store/node/ownership/owner-count.ts';
 import { resolveSettings } from '../../store/node/profiles.ts';
 import type { Protections } from '../../store/node/protections.ts';
 import type { Settings } from '../../store/node/settings.ts';
+import { listIdleSettings } from '../../store/simulated/idle-settings.ts';
 import { createWording } from '../run/create-wording.ts';
 
 /** The consequence of disabling each protection of records, versions and acknowledgments. */
@@ -85,7 +85,7 @@ export function formatSettings(scenario: Scenario, levels: ReadonlySet<Level>): 
   // Not worth a remark in the `classic` profile, where anti-entropy is off by default.
   if (scenario.profile === 'drill' && settings.antiEntropyIntervalTicks === 0)
     lines.push('antiEntropyIntervalTicks = 0: replicas never compare their records');
-  return [...lines, ...listSettingRemarks(scenario)];
+  return [...lines, ...listIdleSettings(scenario)];
 }
 
 /** Formats a setting's value in scenario file syntax. */

@@ -11,7 +11,12 @@ import type { ScenarioFile } from '../../sim/scenario/file/scenario-fields.ts';
 import { readYaml } from '../../sim/scenario/file/yaml-text.ts';
 import { ScenarioError } from '../../sim/scenario/scenario-error.ts';
 import { formatVariationFlags, getVariation, SCENARIO_NAMES, type StatedValues } from '../run/variation.ts';
-import { parseScenario, SETTING_NAMES, validateScenario } from './parse/scenario-file.ts';
+import {
+  parseScenario,
+  requireFittingDesign,
+  SETTING_NAMES,
+  validateScenario,
+} from './parse/scenario-file.ts';
 import {
   DEFAULT_SEED,
   findSettingOfConfName,
@@ -87,7 +92,11 @@ function applyValues(text: string, file: string, set: StatedValues): ScenarioFil
     const [section, field] = findField(name, original);
     sections[section] = { ...sections[section], [field]: parseValue(stated) };
   }
-  const varied = catchError(ScenarioError, () => validateScenario({ value: sections, positions }));
+  const varied = catchError(ScenarioError, () => {
+    const changed = validateScenario({ value: sections, positions });
+    requireFittingDesign(changed, positions);
+    return changed;
+  });
   if (varied instanceof ScenarioError) {
     const flags = formatVariationFlags({ set }).join(' ');
     const lines = varied.diagnostics.map(

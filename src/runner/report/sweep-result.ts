@@ -40,10 +40,12 @@ export interface SweepReport {
 /** Formats `summary.json`. The output does not depend on the machine, the timing or the number of workers. */
 export function formatSweepJson(sweep: SweepReport): string {
   const { version, seeds, ended, left, verdict, digest } = sweep;
-  const testcases = sweep.testcases.map(({ commandFor, groups, ...summary }) => ({
-    ...summary,
-    groups: groups.map((group) => ({ ...group, commands: group.seeds.map(commandFor) })),
-  }));
+  const testcases = sweep.testcases.map(
+    ({ commandFor, groups, seedFacts: _, failedSeeds: __, ...summary }) => ({
+      ...summary,
+      groups: groups.map((group) => ({ ...group, commands: group.seeds.map(commandFor) })),
+    }),
+  );
   const content = {
     schema: SCHEMA_VERSION,
     version,

@@ -113,7 +113,7 @@ function formatMembers({ figures: { liveNodes, falseRemovals }, ringSizes }: Run
   return `${rings} of ${sizes}${isWhole ? '' : `, with ${formatCount(liveNodes, 'node')} running`}; ${removals}`;
 }
 
-function formatRepair({ figures }: RunFacts): string {
+function formatRepair({ figures, repairDelay }: RunFacts): string {
   const { crashes, unnoticedCrashes, detectionTicks, repairTicks, unrepairedKeys } = figures;
   if (crashes === 0) return 'no node crashed';
   const subject = crashes === 1 ? 'the crash was' : 'crashes were';
@@ -122,6 +122,8 @@ function formatRepair({ figures }: RunFacts): string {
     detection = `${crashes === 1 ? subject : `${unnoticedCrashes} of ${crashes} ${subject}`} NOT noticed by all nodes`;
   else if (detectionTicks !== null)
     detection = `${subject} noticed within ${formatCount(detectionTicks, 'tick')}`;
+  if (repairDelay !== undefined)
+    return `${detection}, and copies of ${formatCount(unrepairedKeys, 'key')} are still missing, since ${repairDelay}`;
   if (unrepairedKeys > 0)
     return `${detection}, and copies of ${formatCount(unrepairedKeys, 'key')} were NOT restored`;
   if (repairTicks === null || unnoticedCrashes > 0) return detection;

@@ -52,6 +52,8 @@ export interface RequestCounts {
   /** In a simulated store, the reads among `ok` that found no value. Its checkers do not count those as successes. */
   readonly notFound?: number;
   readonly failed: number;
+  /** The writes among `failed` whose condition did not hold, such as a create of a key that exists. */
+  readonly refused?: number;
   /** Requests with no reply, or with a reply that does not say whether they took effect. */
   readonly unknown: number;
 }
@@ -148,6 +150,7 @@ function getPointsFields({ earned, total, rows }: PointsTable): object {
 /** Returns the fields that help to diagnose a run. */
 function getDiagnosticFields({ skipped, remarks, digest, facts }: CommonResult): object {
   return {
+    design: facts?.design,
     facts: facts?.figures,
     warnings: facts && formatFactWarnings(facts),
     violations: facts?.violations,

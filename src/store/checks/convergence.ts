@@ -17,11 +17,11 @@ export function checkConvergence(trace: StoreTrace): Judgement {
   const liveNodes = new Set(trace.finalStates.map(({ node }) => node));
   return checkEachFinalKey(trace, (key, copies, tombstones) => {
     // Each copy lists the nodes that its holder takes for the key's replicas.
-    const liveReplicas = copies
-      .flatMap(({ record }) => record.replicas)
-      .filter((node) => liveNodes.has(node));
+    const replicas = copies.flatMap(({ record }) => record.replicas);
+    const liveReplicas = replicas.filter((node) => liveNodes.has(node));
     return (
-      findSurplusCopy(key, copies) ??
+      // A former replica keeps its copy until all new ones have confirmed theirs.
+      (liveReplicas.length === replicas.length ? findSurplusCopy(key, copies) : undefined) ??
       findMissingCopy(key, copies, liveReplicas, tombstones) ??
       findDifferingCopies(key, copies)
     );

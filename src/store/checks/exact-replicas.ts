@@ -1,5 +1,7 @@
-import type { Key } from '../../base/model/ids.ts';
+import type { Key, NodeId } from '../../base/model/ids.ts';
+import { FaultTimeline } from '../../check/trace/fault-timeline.ts';
 import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
+import { undecided } from '../../check/verdict.ts';
 import {
   checkEachFinalKey,
   createCopyWitness,
@@ -16,6 +18,8 @@ export interface ReplicaOptions {
   readonly replicas: number;
   /** Must not use the node's ring, whose result it checks. */
   readonly createPreferenceLists: CreatePreferenceLists;
+  /** Says why crashed nodes may still be in the ring, given how long each has been down. By default they may not. */
+  readonly explainRepairDelay?: (ringSize: number, downTicks: readonly number[]) => string | undefined;
 }
 
 /**
@@ -26,22 +30,51 @@ export interface ReplicaOptions {
  */
 export function checkExactReplicas(
   trace: StoreTrace,
-  { replicas, createPreferenceLists }: ReplicaOptions,
+  { replicas, createPreferenceLists, explainRepairDelay }: ReplicaOptions,
 ): Judgement {
   // Used only once all nodes are known to agree on the members, so any node's list will do.
   const members = trace.finalStates[0]?.members ?? [];
   const expectedCount = Math.min(replicas, members.length);
   const getReplicas = createPreferenceLists(members);
-  return checkEachFinalKey(
-    trace,
-    (key, copies, tombstones) =>
-      findSurplusCopy(key, copies) ??
+  const downTicks = listDownTicks(trace, members);
+  const delay = explainRepairDelay?.(members.length, [...downTicks.values()]);
+  let isRepairAwaited = false;
+  const judgement = checkEachFinalKey(trace, (key, copies, tombstones) => {
+    // `findWrongReplicaList` makes sure that the copies agree on the replicas, so the first list stands for all.
+    const listed = copies[0]?.record.replicas ?? [];
+    const live = listed.filter((node) => !downTicks.has(node));
+    const down = listed.find((node) => downTicks.has(node));
+    isRepairAwaited ||= down !== undefined;
+    return (
+      // A former replica keeps its copy until all new ones have confirmed theirs.
+      (down === undefined ? findSurplusCopy(key, copies) : undefined) ??
       findWrongReplicaList(key, copies, expectedCount) ??
-      // The copies agree on the replicas at this point, so the first list stands for all.
-      findMissingCopy(key, copies, copies[0]?.record.replicas ?? [], tombstones) ??
+      findMissingCopy(key, copies, live, tombstones) ??
       findDifferingCopies(key, copies) ??
-      findWrongPlace(key, copies, getReplicas(key)),
+      findWrongPlace(key, copies, getReplicas(key)) ??
+      (down === undefined || delay !== undefined ? undefined : reportLateRepair(key, copies, down))
+    );
+  });
+  if (judgement.verdict.kind !== 'holds' || !isRepairAwaited) return judgement;
+  return { ...judgement, verdict: undecided(`the run ends before the repair, since ${delay}`) };
+}
+
+/** Returns for how long each of the members that are down at the end has been so. */
+function listDownTicks(trace: StoreTrace, members: readonly number[]): ReadonlyMap<number, number> {
+  const timeline = new FaultTimeline(trace);
+  return new Map(
+    members.flatMap((node) => {
+      const outage = timeline
+        .faultsOf(node as NodeId)
+        .find(({ kind, to }) => kind === 'down' && to === Infinity);
+      return outage === undefined ? [] : [[node, trace.lastTick - outage.from]];
+    }),
   );
+}
+
+function reportLateRepair(key: Key, copies: readonly FinalCopy[], down: NodeId): TraceWitness {
+  const why = `no node has taken over ${key} from the crashed node ${down}, although the repair is overdue`;
+  return createCopyWitness('a missing copy', why, copies);
 }
 
 /** Returns a witness if the nodes that store a key disagree on its replicas, or list too many or too few. */

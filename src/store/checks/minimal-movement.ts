@@ -2,13 +2,8 @@ import { formatCount } from '../../base/lib/words.ts';
 import { findMax } from '../../check/collections.ts';
 import type { Judgement } from '../../check/trace/witness.ts';
 import { broken, holds, vacuous } from '../../check/verdict.ts';
-import { countMissedWrites, countNewReplicas } from './movement-needs.ts';
-import type { CreatePreferenceLists } from './preference-lists.ts';
+import { countMissedWrites, countNewReplicas, type MovementOptions } from './movement-needs.ts';
 import type { StoreTrace } from './store-trace.ts';
-
-export interface MovementOptions {
-  readonly createPreferenceLists: CreatePreferenceLists;
-}
 
 /** Allowed transfers as a percentage of the minimum. The slack covers two replicas sending one record. */
 const MAX_SENT_PERCENT = 105;
@@ -22,7 +17,7 @@ const MAX_SENT_PERCENT = 105;
  * ring. Records that a restarted node still has on disk are not deducted from the minimum.
  */
 export function checkMinimalMovement(trace: StoreTrace, options: MovementOptions): Judgement {
-  const newReplicaCount = countNewReplicas(trace, options.createPreferenceLists);
+  const newReplicaCount = countNewReplicas(trace, options);
   const missedWriteCount = countMissedWrites(trace);
   const necessaryCount = newReplicaCount + missedWriteCount;
   const sentCount = trace.transfers.reduce((total, { note }) => total + note.records, 0);

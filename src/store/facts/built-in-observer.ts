@@ -8,12 +8,15 @@ import type { Node } from '../node/node.ts';
 import type { Note } from '../node/note.ts';
 import { resolveSettings } from '../node/profiles.ts';
 import type { Settings } from '../node/settings.ts';
+import { resolveDesign } from '../simulated/design.ts';
 import { getRemovalDeadlineTicks } from '../simulated/detector-limits.ts';
+import { explainRepairDelay } from '../simulated/repair-delay.ts';
 import type { StoreNode } from '../simulated/store-node.ts';
 import type { KeyFate } from './key-watch.ts';
 import { findMisplacedKey, findWrongRing, getSettleTicks, isRingComplete } from './ring-audit.ts';
+import type { RunFacts } from './run-facts.ts';
 import { type Audit, type ObservedRun, StoreObserver } from './store-observer.ts';
-import type { Survey } from './survey.ts';
+import { type Survey, surveyNodes } from './survey.ts';
 import { VersionWatch } from './version-watch.ts';
 import { WriteAudit } from './write-audit.ts';
 
@@ -40,6 +43,22 @@ export class BuiltInObserver extends StoreObserver<StoreNode, StoredRecord> {
     world.effects.onAppend = (node, entry) => {
       if (entry.kind === 'put') this.keys.addCopy(entry.record.key, node, world.now);
     };
+  }
+
+  override measure(): RunFacts {
+    const facts = super.measure();
+    const repairDelay = facts.figures.unrepairedKeys > 0 ? this.#explainRepairDelay() : undefined;
+    return { ...facts, design: resolveDesign(this.run.scenario), ...(repairDelay && { repairDelay }) };
+  }
+
+  #explainRepairDelay(): string | undefined {
+    const { scenario, world } = this.run;
+    const members = [...(surveyNodes(this.listRunningNodes()).rings[0]?.members ?? [])];
+    const downTicks = members.flatMap((member) => {
+      const crashTick = this.members.findCrashTick(member as NodeId);
+      return crashTick === undefined ? [] : [world.now - crashTick];
+    });
+    return explainRepairDelay(scenario, members.length, downTicks);
   }
 
   /** A node that has left the ring is no longer a part of the store. */

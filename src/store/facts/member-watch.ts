@@ -99,6 +99,11 @@ export class MemberWatch {
     return (((this.#memberBits[observer]?.[member >> 4] ?? 0) >> (member & 15)) & 1) === 1;
   }
 
+  /** Returns undefined unless the node is down. */
+  findCrashTick(node: NodeId): number | undefined {
+    return this.#openOutages.get(node)?.tick;
+  }
+
   /** Returns the sum of the times for which each node has run. */
   countNodeTicks(now: number): number {
     return this.#uptimeOffset + this.#runningCount * now;

@@ -1,5 +1,6 @@
 import type { NodeId } from '../../base/model/ids.ts';
 import type { Settings } from '../node/settings.ts';
+import type { Design } from '../simulated/design.ts';
 
 /** What has become of the keys. A copy is current if it has the newest version that was acknowledged or is stored. */
 export interface KeyFigures {
@@ -30,6 +31,8 @@ export interface RunFigures extends KeyFigures {
   /** The longest time from that removal until a key of the member had all its copies again. */
   readonly repairTicks: number | null;
   readonly successShare: number | null;
+  /** The share of requests whose condition did not hold, such as a read of a missing key. */
+  readonly refusalShare: number | null;
   readonly messagesPerNodeTick: number | null;
   /** The largest part of the ring of which one node is the PRIMARY. */
   readonly largestRingShare: number | null;
@@ -67,6 +70,10 @@ export interface StateViolation {
 /** What has become of a simulated run of the built-in store or of an own node. */
 export interface RunFacts {
   readonly figures: RunFigures;
+  /** Only the built-in store has one. */
+  readonly design?: Design;
+  /** Why the design has not yet restored the copies of the `unrepairedKeys`. */
+  readonly repairDelay?: string;
   readonly settings: Pick<Settings, 'replicas'> &
     Partial<Pick<Settings, 'quorum' | 'readQuorum' | 'writeQuorum' | 'knockEveryRounds'>>;
   /** Whether there are more groups than the scenario has clusters. */

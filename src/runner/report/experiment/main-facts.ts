@@ -19,6 +19,7 @@ const MAIN_FACTS: readonly MainFact[] = [
   { name: 'copiesMoved', title: ['copies', 'moved'] },
   { name: 'joinTicks', title: ['ticks until all', 'know of a join'] },
   { name: 'successShare', title: ['% of', 'requests ok'], scale: 100 },
+  { name: 'refusalShare', title: ['% refused by', 'their condition'], scale: 100 },
   { name: 'staleReadShare', title: ['% of', 'reads stale'], scale: 100 },
   { name: 'readTicksP50', title: ['read ticks,', 'median'] },
   { name: 'writeTicksP50', title: ['write ticks,', 'median'] },

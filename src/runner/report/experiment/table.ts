@@ -1,8 +1,6 @@
 /** Formats a sweep with `--set` as a table, with a line for each combination of values. */
 
-import { FACT_NAMES } from '../../search/sweep/fact-tally.ts';
-import { formatCsv } from '../csv.ts';
-import type { SweepReport, SweptTestcaseReport } from '../sweep-result.ts';
+import type { SweepReport } from '../sweep-result.ts';
 import type { Paint } from '../terminal/paint.ts';
 import { type Cell, formatTable, INDENT_CELL } from '../terminal/table.ts';
 import { chooseFacts, formatConstantFacts, formatStatistic, type MainFact } from './main-facts.ts';
@@ -49,26 +47,4 @@ function formatColumns(
     ...headings.map((texts) => [INDENT_CELL, ...texts.map((text) => ({ text, paint: paint.faint }))]),
     ...rows,
   ]);
-}
-
-export function formatExperimentCsv({ testcases }: SweepReport): string {
-  const rows = testcases.map(listColumns);
-  return formatCsv([
-    (rows[0] ?? []).map(([name]) => name),
-    ...rows.map((row) => row.map(([, value]) => value)),
-  ]);
-}
-
-function listColumns(row: SweptTestcaseReport): readonly (readonly [name: string, value: string | number])[] {
-  const { file, set = {}, runs, held, facts = {}, runsWithLostKeys = '', runsWithSplitGroup = '' } = row;
-  const passShare = runs === 0 ? '' : Number((held / runs).toFixed(6));
-  return [
-    ...Object.entries({ file, ...set, runs, passed: held, passShare, runsWithLostKeys, runsWithSplitGroup }),
-    ['runsWithUnnoticedCrash', facts.detectionTicks?.never ?? ''],
-    ['runsWithUnrepairedKeys', facts.repairTicks?.never ?? ''],
-    ...FACT_NAMES.flatMap((name) => [
-      [`${name}Median`, facts[name]?.median ?? ''] as const,
-      [`${name}Worst`, facts[name]?.worst ?? ''] as const,
-    ]),
-  ];
 }

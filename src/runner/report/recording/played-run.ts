@@ -12,6 +12,7 @@ import { RunGrader } from '../../../store/course/run-grader.ts';
 import { listStabilizations } from '../../../store/facts/stabilizations.ts';
 import { resolveSettings } from '../../../store/node/profiles.ts';
 import { assignSeats } from '../../../store/simulated/assign-seats.ts';
+import { listRemarks } from '../../../store/simulated/idle-settings.ts';
 import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
 import type { Recording } from '../../explain/recording.ts';
 import { chooseHistoryModel } from '../../run/client-history.ts';
@@ -138,7 +139,7 @@ class RunCollector {
   finish({ scenario, judged, points, digest }: Omit<Recording, 'events'>): PlayedRun {
     // A classic testcase is judged by its points alone, so it shows no checker rows.
     const isClassic = points !== undefined && scenario.expectations.length === 0;
-    const { source, seed, endTick, remarks, hosts } = scenario;
+    const { source, seed, endTick, hosts } = scenario;
     const getEventIndex = (event: RareEvent): number => this.#indexByRareEvent.get(event) ?? -1;
     const outcome: RunOutcome = {
       title: scenario.title,
@@ -146,7 +147,7 @@ class RunCollector {
       source,
       seed,
       endTick,
-      remarks,
+      remarks: listRemarks(scenario),
       messages: this.#messageCount,
       facts: judged.facts,
       points,

@@ -22,9 +22,11 @@ export interface RunFiles {
 export function formatClassicHeader(
   run: Pick<CommonResult, 'testcase' | 'title' | 'seed' | 'remarks'>,
   paint: Paint,
+  designLines: readonly string[] = [],
 ): readonly string[] {
   return [
     formatHeadline(run.testcase, run.title, run.seed, paint),
+    ...designLines,
     ...run.remarks.map((remark) => `  ${paint.faint(`note: ${remark}`)}`),
   ];
 }

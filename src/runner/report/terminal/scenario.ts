@@ -1,6 +1,8 @@
 import { formatCount } from '../../../base/lib/words.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
 import type { Wording } from '../../../sim/trace/format/wording.ts';
+import { formatUnstatedDesign } from '../../../store/simulated/design.ts';
 import { withoutIdleRows } from '../../run/idle-rows.ts';
 import type { JudgedRow } from '../../run/judge.ts';
 import type { ScenarioResult } from '../../run/result.ts';
@@ -21,14 +23,15 @@ const LABEL_WIDTH = 10;
 export function formatScenarioHeader(
   run: Pick<ScenarioResult, 'testcase' | 'title' | 'why' | 'source' | 'seed' | 'remarks'>,
   paint: Paint,
-  baselineLines: readonly string[] = [],
+  /** The baseline of services, or the design of the store. */
+  setUpLines: readonly string[] = [],
 ): readonly string[] {
   const { why, source } = run;
   return [
     formatHeadline(run.testcase, run.title, run.seed, paint),
     ...(why === '' ? [] : formatParagraph('why', why)),
     ...(source === '' ? [] : formatParagraph('source', source)),
-    ...baselineLines,
+    ...setUpLines,
     ...run.remarks.map((remark) => `  ${paint.faint(`note: ${remark}`)}`),
   ];
 }
@@ -95,7 +98,7 @@ export function formatScore({
 }
 
 function formatRequestCounts(
-  { requestCounts: { asked: requestCount, ok, notFound = 0, failed, unknown } }: ScenarioResult,
+  { requestCounts: { asked: requestCount, ok, notFound = 0, failed, refused = 0, unknown } }: ScenarioResult,
   { clientCount, planned }: ScenarioClients,
   wording: Wording,
 ): string {
@@ -106,7 +109,14 @@ function formatRequestCounts(
       ? formatCount(requestCount, 'request')
       : `${requestCount} of ${formatCount(planned.operations, 'request')}, up to ${wording.time(planned.lastTick)}`;
   const missing = notFound > 0 ? `, ${formatCount(notFound, 'read')} found no value` : '';
-  return `${sender} sent ${countText}: ${ok - notFound} ok${missing}, ${failed} failed, ${unknown} unknown`;
+  const refusals = refused > 0 ? `, ${refused} refused by their condition` : '';
+  return `${sender} sent ${countText}: ${ok - notFound} ok${missing}${refusals}, ${failed - refused} failed, ${unknown} unknown`;
+}
+
+/** Returns a line on what the user has not stated, and what differs from the classic design. */
+export function formatDesignLines(scenario: Scenario): readonly string[] {
+  const text = formatUnstatedDesign(scenario);
+  return text === undefined ? [] : [`${'  design'.padEnd(LABEL_WIDTH)}${text}`];
 }
 
 /** Formats a labeled paragraph, wrapped with a hanging indent. */

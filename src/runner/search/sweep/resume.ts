@@ -12,7 +12,7 @@ import type { Testcase } from '../../open/testcase.ts';
 import { formatHash } from '../../run/failure-identity.ts';
 import { defaultSeeds } from './bounds.ts';
 import { hashProgram, identifyProcessor } from './build.ts';
-import { CHART_FILE, TABLE_FILE } from './fact-tally.ts';
+import { CHART_FILE, SEEDS_FILE, TABLE_FILE } from './fact-tally.ts';
 import type { JournalHeader, StoredJournal } from './journal.ts';
 import { Journal, JournalError, journalPath, readJournal } from './journal.ts';
 import type { SeedRange } from './seed-range.ts';
@@ -67,7 +67,7 @@ export function openJournal(
   makeFolder(folder);
   // A summary may mark the sweep as ended, so remove the one from an earlier sweep.
   rmSync(summaryPath(folder), { force: true });
-  for (const name of [TABLE_FILE, CHART_FILE]) rmSync(join(folder, name), { force: true });
+  for (const name of [TABLE_FILE, SEEDS_FILE, CHART_FILE]) rmSync(join(folder, name), { force: true });
   return resumed === undefined ? Journal.create(folder, header) : Journal.resume(folder, resumed, header);
 }
 

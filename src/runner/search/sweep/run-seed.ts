@@ -68,7 +68,7 @@ export function runSeed(
       kind === 'classic' ? runClassic(built) : runScenario(built, context),
     );
     return outcome.facts && set === undefined
-      ? { ...outcome, facts: { ...outcome.facts, values: [] } }
+      ? { ...outcome, facts: { ...outcome.facts, seedFacts: [] } }
       : outcome;
   } catch (thrown) {
     const error = toShortage(thrown);

@@ -59,6 +59,8 @@ export interface TestcaseSummary extends Partial<FactSummary> {
   /** With rounds: what all runs together have tested. */
   readonly tested?: Coverage;
   readonly caveats?: readonly Caveat[] | undefined;
+  /** Each run that has not passed, for the table of the seeds. Like `seedFacts`, it is not part of the JSON. */
+  readonly failedSeeds?: readonly (readonly [seed: number, kind: FailureKind])[];
 }
 
 const MAX_SEEDS_PER_GROUP = 10;
@@ -74,6 +76,11 @@ export class TestcaseTally {
   #caveats: readonly Caveat[] | undefined;
   #tested: Coverage | undefined;
   #unrepeatable: readonly number[] = [];
+  readonly #failedSeeds: Map<number, FailureKind> | undefined;
+
+  constructor(listsSeeds = false) {
+    this.#failedSeeds = listsSeeds ? new Map() : undefined;
+  }
 
   add(result: BatchResult): void {
     for (const verdict of ['held', ...FAILURE_KINDS] as const) this.#counts[verdict] += result[verdict];
@@ -87,6 +94,7 @@ export class TestcaseTally {
     for (const [fault, count] of result.passedFaults ?? [])
       this.#passedFaultCounts.set(fault, (this.#passedFaultCounts.get(fault) ?? 0) + count);
     for (const [kind, failure, seeds, faults] of result.failures) {
+      for (const seed of seeds) this.#failedSeeds?.set(seed, kind);
       const key = `${kind} ${failure}`;
       const earlier = this.#groups.get(key) ?? { count: 0, seeds: [] };
       const firstSeeds = mergeSeeds(earlier.seeds, seeds);
@@ -133,6 +141,7 @@ export class TestcaseTally {
       unjudged: vacuous.filter(({ count }) => count === runs).map(({ claim }) => claim),
       ...this.#facts.summarize(),
       ...(this.#caveats && { caveats: this.#caveats }),
+      ...(this.#failedSeeds && { failedSeeds: [...this.#failedSeeds] }),
       ...(this.#tested && { tested: this.#tested }),
       ...(this.#unrepeatable.length === 0 ? {} : { unrepeatable: this.#unrepeatable }),
     };

@@ -7,6 +7,8 @@ import { type TestcaseSummary, TestcaseTally } from './summary.ts';
 
 export interface SweepOptions {
   readonly testcaseCount: number;
+  /** Whether the summary keeps the verdict of each seed. */
+  readonly listsSeeds?: boolean;
   /** The seeds to run each testcase with. */
   readonly seeds: SeedRange;
   /** Initial number of worker processes, used to size batches. */
@@ -54,7 +56,7 @@ export async function sweep(options: SweepOptions): Promise<SweepSummary> {
   const storedResults = Array.from({ length: testcaseCount }, (_, index) =>
     selectResults(resumedJournal, index),
   );
-  const tallies = storedResults.map(() => new TestcaseTally());
+  const tallies = storedResults.map(() => new TestcaseTally(options.listsSeeds));
   const planned = countSeeds(seeds) * testcaseCount;
   const addToTally = (result: BatchResult): void => {
     tallies[result.testcase]?.add(result);

@@ -19,7 +19,7 @@ export const NO_BYTE_LIMIT: Refusal = {
 };
 
 /** Entries of `faults` that change the ring of the built-in store. */
-const RING_FAULTS = ['leave', 'dismiss', 'change'];
+export const RING_FAULTS: readonly string[] = ['leave', 'dismiss', 'change'];
 
 /**
  * Returns why a fault would have no effect on a host that it may hit, or undefined if it has one. Such a fault

@@ -39,6 +39,7 @@ export function buildClassic(testcase: ClassicTestcase, seed: number): Scenario 
     seed,
     profile: 'classic',
     settings: chooseDetectorSettings(testcase),
+    statedSettings: [],
     hosts: Array.from({ length: nodeCount }, (_, index) => planHost(index)),
     network: { latency: { kind: 'uniform', min: 1, max: 1 } },
     workload: undefined,

@@ -3,7 +3,6 @@ import { doQuorumsOverlap } from '../../../base/model/quorums.ts';
 import type { CheckerName } from '../../../sim/scenario/expectation.ts';
 import type { LatencyShape } from '../../../sim/scenario/faults/links/latency-shape.ts';
 import type { Scenario, SettingsOverrides } from '../../../sim/scenario/scenario.ts';
-import { listSettingRemarks } from '../../../sim/scenario/setting-remarks.ts';
 import { hasCapacity } from '../../node/cache/cache-settings.ts';
 import { resolveSettings } from '../../node/profiles.ts';
 import { buildClassic } from './build.ts';
@@ -30,6 +29,7 @@ export function buildVaried(file: ClassicTestcase, changes: ClassicChanges, seed
     ...plain,
     ...(latency && { network: { latency } }),
     settings: { ...plain.settings, ...settings },
+    statedSettings: Object.keys(settings),
   };
   const resolved = resolveSettings(scenario);
   const promisesReads = doQuorumsOverlap(resolved) && !hasCapacity(resolved);
@@ -40,6 +40,6 @@ export function buildVaried(file: ClassicTestcase, changes: ClassicChanges, seed
   return {
     ...scenario,
     expectations: plain.expectations.filter(({ checker }) => !unpromised.includes(checker)),
-    remarks: [...plain.remarks, ...(plain.grading ? [POINTS_REMARK] : []), ...listSettingRemarks(scenario)],
+    remarks: [...plain.remarks, ...(plain.grading ? [POINTS_REMARK] : [])],
   };
 }

@@ -1,0 +1,30 @@
+import { majorityOf } from '../../base/lib/numbers.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { resolveSettings } from '../node/profiles.ts';
+import { formatRepairWait, resolveDesign } from './design.ts';
+import { getRemovalDeadlineTicks } from './detector-limits.ts';
+
+/**
+ * Says why a correct store may still have its crashed nodes in the ring, or returns undefined if it may not.
+ * @param downTicks for each crashed node in the ring, how long it has been down
+ */
+export function explainRepairDelay(
+  scenario: Scenario,
+  ringSize: number,
+  downTicks: readonly number[],
+): string | undefined {
+  if (downTicks.length === 0) return undefined;
+  const design = resolveDesign(scenario);
+  const { ring, replicas, repairAfterTicks } = design;
+  const liveCount = ringSize - downTicks.length;
+  if (ring === 'agreed' && liveCount < majorityOf(ringSize))
+    return 'the ring changes only while a majority of its owners is up (agreedRing)';
+  if (ring === 'agreed' && ringSize <= replicas)
+    return `the ring keeps at least ${replicas} owners (replicas)`;
+  if (repairAfterTicks === 'never') return formatRepairWait(design);
+  // An agreed ring drops an owner once the remaining replicas have handed its records over, one after the other.
+  const handoverTicks = (replicas + 1) * resolveSettings(scenario).stabilizeStaggerTicks;
+  const deadlineTicks =
+    getRemovalDeadlineTicks(scenario) + (ring === 'agreed' ? repairAfterTicks + handoverTicks : 0);
+  return Math.max(...downTicks) < deadlineTicks ? formatRepairWait(design) : undefined;
+}
