@@ -1,8 +1,12 @@
 /** Scores one testcase of a solution of the course: on Orrery's network, and in the solution's own framework. */
 import { must } from '../../base/lib/assert.ts';
 import { catchError } from '../../base/lib/attempt.ts';
+import { EXIT } from '../../base/os/exit-status.ts';
+import { applicationCommand } from '../../base/os/home.ts';
+import { quotePath } from '../../base/os/quote.ts';
 import { UserError } from '../../base/os/user-error.ts';
 import { isMissed, type PointsTable } from '../../check/points-table.ts';
+import { toExampleName } from '../../runner/open/examples.ts';
 import { InternalError } from '../../runner/open/internal-error.ts';
 import { formatRunCommand } from '../../runner/open/run-command.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
@@ -11,7 +15,8 @@ import { getPointsVerdict, type Verdict } from '../../runner/run/verdict.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { LogGrader, type Rules } from '../../store/course/run-grader.ts';
 import { buildSolution } from '../../systems/course/build.ts';
-import { findMemoryFault, runInFramework } from '../../systems/course/own-framework.ts';
+import { findMemoryFault } from '../../systems/course/memory-fault.ts';
+import { FailureLogs, runInFramework } from '../../systems/course/own-framework.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 
 export interface RunScore {
@@ -42,6 +47,8 @@ export interface TestcaseScore {
   readonly framework: SeedScores | undefined;
   /** Shows the worst run on Orrery's network. */
   readonly command: string;
+  /** Opens that run in a debugger. */
+  readonly debugCommand: string;
 }
 
 export interface ScoreOptions {
@@ -79,6 +86,7 @@ export function scoreTestcase(
     framework,
     // `explain` judges by the course's rules, and so may find no failure.
     command: formatRunCommand(testcase, orrery.worst.seed, options.rules === 'strict' ? 'play' : 'explain'),
+    debugCommand: `${formatRunCommand(testcase, orrery.worst.seed)} --debug network`,
   };
 }
 
@@ -121,26 +129,56 @@ function scoreInFramework(
   options: ScoreOptions,
 ): SeedScores {
   const program = catchError(UserError, () => buildSolution(folder, 'framework'));
+  if (program instanceof UserError) {
+    if (program.status !== EXIT.badInput) throw program;
+    return scoreSeeds(options, (seed) =>
+      scoreLog(testcase.build(seed), '', options.rules, [program.message]),
+    );
+  }
+  using logs = new FailureLogs();
   const score = (seed: number): RunScore => {
     const scenario = testcase.build(seed);
-    if (program instanceof UserError) return scoreLog(scenario, '', options.rules, [program.message]);
-    const { log, end } = runInFramework(program, scenario);
+    const { log, end, earlyEnd } = runInFramework(program, scenario);
     const errors = end ? [[`the program ${end.problem}`, ...end.details].join('\n  ')] : [];
-    return { ...scoreLog(scenario, log, options.rules, errors), isAtLimit: end?.isAtLimit === true };
+    const result = scoreLog(scenario, log, options.rules, errors);
+    if (result.verdict === 'holds') return result;
+    logs.add(seed, log);
+    const reasons = earlyEnd === undefined ? result.reasons : [earlyEnd, ...result.reasons];
+    return { ...result, reasons, isAtLimit: end?.isAtLimit === true };
   };
   const scores = scoreSeeds(options, score);
   const { worst } = scores;
+  if (worst.verdict === 'holds') return scores;
+  const hints = [
+    `its log: ${quotePath(logs.keep(worst.seed))}`,
+    `to repeat it: ${formatGradeCommand(testcase, worst.seed, options.rules)}`,
+    `to debug it: ${formatRunCommand(testcase, worst.seed)} --debug framework`,
+  ];
   const isHidden = isWorse(worst, hosted) || (worst.hasError && !hosted.hasError);
-  if (program instanceof UserError || worst.isAtLimit || !isHidden) return scores;
-  const repeats = Array.from({ length: REPEATS }, () => score(worst.seed)).every(
-    ({ verdict, points }) => verdict === worst.verdict && points.earned === worst.points.earned,
+  const remarks = isHidden && !worst.isAtLimit ? [diagnose(testcase, folder, worst, score)] : [];
+  return { ...scores, worst: { ...worst, reasons: [...worst.reasons, ...remarks, ...hints] } };
+}
+
+/** Looks into a failure that Orrery's network does not show. */
+function diagnose(
+  testcase: Testcase,
+  folder: string,
+  failure: RunScore,
+  score: (seed: number) => RunScore,
+): string {
+  const repeats = Array.from({ length: REPEATS }, () => score(failure.seed)).every(
+    ({ verdict, points }) => verdict === failure.verdict && points.earned === failure.points.earned,
   );
-  const fault = findMemoryFault(folder, testcase.build(worst.seed));
-  const remarks = [
+  const fault = findMemoryFault(folder, testcase.build(failure.seed));
+  return [
     repeats ? 'this result repeats under its seed' : 'this result does not repeat, even under its seed',
     ...(fault === undefined ? [] : [`a sanitizer finds ${fault}`]),
-  ];
-  return { ...scores, worst: { ...worst, reasons: [...worst.reasons, remarks.join('; ')] } };
+  ].join('; ');
+}
+
+function formatGradeCommand({ file, protocol }: Testcase, seed: number, rules: Rules): string {
+  const paths = [toExampleName(file), must(protocol, 'a solution')].map(quotePath).join(' ');
+  return `${applicationCommand()} grade ${paths} --from ${seed} --seeds 1${rules === 'strict' ? ' --strict' : ''}`;
 }
 
 /** After an error, a run keeps the points of its log so far, but does not pass. */

@@ -1,8 +1,9 @@
-/** The limits of a student's program, and the words for how it has ended. adapter/guard.cpp applies and reports them. */
-import { spawnSync } from 'node:child_process';
+/** The limits of a student's program, and the words for how it has ended. adapter/confine.cpp applies them. */
 import { constants } from 'node:os';
 import { basename } from 'node:path';
 import { formatSignal } from '../process/signal-names.ts';
+import { createDraftFolder } from './build-cache.ts';
+import { runTool } from './confinement.ts';
 
 export const LIMITS = { memoryGib: 2, frameworkCpuSeconds: 30, fileMib: 256, logMib: 128 };
 export const LIMIT_VARIABLES = {
@@ -20,6 +21,7 @@ export interface ProgramEnd {
   readonly isAtLimit: boolean;
 }
 
+const MAX_ADDRESSES = 256;
 const MAX_FRAMES = 6;
 const MAX_PRINTED_LINES = 2;
 const MAX_PRINTED_LENGTH = 200;
@@ -37,8 +39,9 @@ export function describeEnd(
   printed: readonly string[],
   limit?: string,
 ): ProgramEnd {
-  const addresses = printed.findLast((line) => line.startsWith('@frames '))?.split(' ') ?? [];
-  const frames = listFrames(program, addresses.slice(1));
+  const addresses =
+    printed.findLast((line) => line.startsWith('@frames '))?.match(/\b0x[\da-f]{1,16}\b/g) ?? [];
+  const frames = listFrames(program, addresses);
   const place = frames[0] === undefined ? '' : ` at ${frames[0].place}`;
   const stack = frames.map(({ name, place }) => `in ${name}, ${place}`);
   const signal = status > 128 && status <= 192 ? status - 128 : undefined;
@@ -68,10 +71,12 @@ function findLimit(signal: number | undefined, printed: readonly string[]): stri
 }
 
 /** Returns no frames where addr2line is missing, as on macOS. */
-function listFrames(program: string, addresses: readonly string[]): { name: string; place: string }[] {
+export function listFrames(program: string, addresses: readonly string[]): { name: string; place: string }[] {
   if (addresses.length === 0) return [];
-  const { stdout } = spawnSync('addr2line', ['-Cf', '-e', program, ...addresses], { encoding: 'utf8' });
-  return [...(stdout ?? '').matchAll(/^([^(\n]*).*\n(.*:[1-9?]\d*|.*:0).*\n/gm)]
+  using draft = createDraftFolder();
+  const command = ['addr2line', '-Cf', '-e', program, ...addresses.slice(0, MAX_ADDRESSES)];
+  const { stdout } = runTool(command, draft.path, { readable: [program], scratch: draft.path });
+  return [...stdout.matchAll(/^([^(\n]*).*\n(.*:[1-9?]\d*|.*:0).*\n/gm)]
     .filter(([, , path = '']) => /:[1-9]\d*$/.test(path) && !NOT_STUDENTS.test(path))
     .slice(0, MAX_FRAMES)
     .map(([, name = '', path = '']) => ({ name, place: basename(path) }));

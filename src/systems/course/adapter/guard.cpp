@@ -1,12 +1,10 @@
-// Limits a student's program, and writes the frames of its crash to the standard error. ../describe-end.ts reads them.
+// Writes the frames of a crash of a student's program to the standard error. ../describe-end.ts reads them.
 #include <execinfo.h>
 #include <signal.h>
-#include <sys/resource.h>
 #include <unistd.h>
 
 #include <cerrno>
 #include <cstdio>
-#include <cstdlib>
 
 #include "adapter.h"
 
@@ -30,20 +28,7 @@ void reportCrash(int signalNumber) {
   raise(signalNumber);
 }
 
-// A system may refuse a limit, as macOS does for memory. The deadline still ends the program there.
-void setLimit(int resource, const char *variable) {
-  const char *text = getenv(variable);
-  rlimit limit;
-  if (!text || getrlimit(resource, &limit) < 0) return;
-  limit.rlim_cur = strtoull(text, nullptr, 10);
-  setrlimit(resource, &limit);
-}
-
 __attribute__((constructor)) void guard() {
-  setLimit(RLIMIT_AS, "ORRERY_MEMORY_BYTES");
-  setLimit(RLIMIT_CPU, "ORRERY_CPU_SECONDS");
-  setLimit(RLIMIT_FSIZE, "ORRERY_FILE_BYTES");
-  setLimit(RLIMIT_CORE, "ORRERY_CORE_BYTES");
   // An endless recursion leaves no room on the usual stack.
   static char memory[1 << 17];
   stack_t stack = {};

@@ -1,0 +1,106 @@
+/**
+ * Compiles one source into the cache. An object is named by the contents of the files that went into it, so an edit
+ * costs one file, and a class shares the objects of the framework.
+ */
+import { randomUUID } from 'node:crypto';
+import {
+  existsSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  renameSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { join, resolve } from 'node:path';
+import { attempt } from '../../base/lib/attempt.ts';
+import { findCacheFolder } from '../../base/os/cache-folder.ts';
+import { badInput, type UserError } from '../../base/os/user-error.ts';
+import { ADAPTER_FOLDER, createDraftFolder, publish, toCachePath } from './build-cache.ts';
+import { findCompiler, formatToolError } from './compiler.ts';
+import { findConfinementObstacle, runTool, type ToolResult } from './confinement.ts';
+import { beginsWithStandardHeaders, precompileStandardHeaders } from './standard-headers.ts';
+
+/** With this flag, a debugger shows variables. It finds the sources by the folder that the object names. */
+export const FULL_DEBUG_INFO = '-g2';
+
+const MISSING_RETURN = /^(?:\.\/)?(.+:\d+):\d+: warning: .*\[-Wreturn-type\]$/gm;
+
+/** Returns the path of the object. */
+export function compile(folder: string, source: string, flags: readonly string[]): string | UserError {
+  const { command, version } = findCompiler();
+  const read = (name: string): string => readSource(folder, name);
+  // A new header may take the place of one that was missing, or came from the system.
+  const headerNames = readdirSync(folder).filter((name) => /\.h\w*(\.gch)?$/.test(name));
+  const place = flags.includes(FULL_DEBUG_INFO) ? resolve(folder) : '';
+  const inputs = [...command, version, ...flags, place, headerNames.sort().join('/'), source, read(source)];
+  // This file lists the headers of the last compilation of this source, as a rule for make.
+  const rulePath = toCachePath(inputs, '.d');
+  const findObject = (rule: string): string =>
+    toCachePath([...inputs, ...listHeaders(rule).flatMap((name) => [name, read(name)])], '.o');
+  const known = attempt(() => findObject(readFileSync(rulePath, 'utf8')));
+  if (known !== undefined && existsSync(known)) return known;
+  using draft = createDraftFolder();
+  const inDraft = (name: string): string => join(draft.path, name);
+  const startMs = Date.now();
+  const { hasWorked, stderr } = runCompiler(folder, source, flags, draft.path);
+  if (!hasWorked) return rejectSolution(folder, stderr);
+  const rule = readFileSync(inDraft('rule'), 'utf8');
+  const isSavedMeanwhile = listHeaders(rule).some((name) => {
+    const savedMs = attempt(() => statSync(resolve(folder, name)).mtimeMs) ?? 0;
+    return savedMs >= startMs && savedMs <= Date.now();
+  });
+  // It is unknown which version the compiler has read, so no later build may find this object.
+  const object = isSavedMeanwhile ? toCachePath([randomUUID()], '.o') : findObject(rule);
+  writeFileSync(inDraft('returns'), [...stderr.matchAll(MISSING_RETURN)].map(([, line]) => line).join('\n'));
+  publish(inDraft('returns'), `${object}.returns`);
+  publish(inDraft('object'), object);
+  renameSync(inDraft('rule'), rulePath);
+  return object;
+}
+
+/** Returns the places, such as `MP1Node.cpp:80`, at which a function of this object can end without its `return`. */
+export function listMissingReturns(object: string): readonly string[] {
+  return attempt(() => readFileSync(`${object}.returns`, 'utf8'))?.match(/.+/g) ?? [];
+}
+
+/** Creates the error for a solution that the compiler or the linker has rejected. */
+export function rejectSolution(folder: string, printed: string): UserError {
+  const advice = printed.includes('Permission denied')
+    ? '\n  a solution may read only the files in its folder'
+    : '';
+  return badInput(formatToolError(`${folder} does not compile:`, printed) + advice);
+}
+
+/** Returns an empty text for a file that the compiler cannot read, so that a link gets nobody another's object. */
+export function readSource(folder: string, name: string): string {
+  const path = attempt(() => realpathSync.native(resolve(folder, name)));
+  if (path === undefined || !statSync(path).isFile()) return '';
+  const isOwn = [folder, ADAPTER_FOLDER].some((root) =>
+    path.startsWith(join(realpathSync.native(root), '/')),
+  );
+  return isOwn || findConfinementObstacle() ? (attempt(() => readFileSync(path, 'latin1')) ?? '') : '';
+}
+
+function runCompiler(folder: string, source: string, flags: readonly string[], scratch: string): ToolResult {
+  const outputs = ['-MMD', '-MT', 'object', '-MF', join(scratch, 'rule'), '-o', join(scratch, 'object')];
+  const run = (more: readonly string[], readable: readonly string[]): ToolResult =>
+    runTool([...findCompiler().command, ...flags, ...more, '-c', source, ...outputs], folder, {
+      readable: [folder, ADAPTER_FOLDER, ...readable],
+      scratch,
+    });
+  const isUsual = beginsWithStandardHeaders(source, (name) => readSource(folder, name));
+  const header = isUsual ? precompileStandardHeaders(flags) : undefined;
+  const result = header ? run(['-include', header], [header, `${header}.gch`]) : run([], []);
+  // Neither a warning nor a stale precompiled header may fail a solution, or bury its first error.
+  return result.hasWorked ? result : run(['-w'], []);
+}
+
+/** Leaves out the precompiled header, which is no input of its own. */
+function listHeaders(rule: string): readonly string[] {
+  const words = rule.replaceAll('\\\n', ' ').match(/(?:\\ |\S)+/g) ?? [];
+  return words
+    .slice(1)
+    .map((word) => word.replaceAll(/\\([ #])|\$(\$)/g, '$1$2'))
+    .filter((name) => !name.startsWith(findCacheFolder('course')) || !/\/\w{32}\.h(\.gch)?$/.test(name));
+}
