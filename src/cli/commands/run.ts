@@ -39,6 +39,8 @@ export const runCommand = defineCommand({
       .option('trace', switchFlag('write each event to trace.ndjson'))
       .option('report', switchFlag('write report.html for each run'))
       .option('snapshot', snapshotFlag)
+      // `grade` prints this flag for a failing run of a solution.
+      .option('debug', { ...textFlag('open a solution in gdb or lldb: network or framework'), hidden: true })
       .option('live', switchFlag('compare with real processes'))
       .epilogue(formatExamples(['testcases/read.conf', 'run one testcase, or all in a folder'])),
   run: async ({
@@ -52,12 +54,22 @@ export const runCommand = defineCommand({
     trace,
     report,
     live,
+    debug,
     color,
     allowLostKeys,
   }) => {
     if (testcases.length === 0)
       throw badUsage(`missing argument: testcase files, or folders of them\n${formatFirstSteps()}`);
     const seedNumber = seed === undefined ? undefined : parseSeed(seed);
+    if (debug !== undefined) {
+      const { debugSolution } = await import('../run/debug-solution.ts');
+      return debugSolution(
+        debug,
+        testcases,
+        { ...parseVariation(loss, set, protocol), allowLostKeys },
+        seedNumber,
+      );
+    }
     if (live) {
       if (loss !== undefined) throw badUsage('--loss is for simulated runs; leave out --live');
       if (set !== undefined) throw badUsage('--set is for simulated runs; leave out --live');
