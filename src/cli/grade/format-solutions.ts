@@ -58,14 +58,25 @@ function formatSeeds({ runs, passed, worst }: SeedScores): string {
 }
 
 /** Returns a paragraph for each worst run that has not passed, the one that counts first. */
-function listFailures({ testcase, orrery, framework, command }: TestcaseScore): readonly string[] {
+function listFailures({
+  testcase,
+  orrery,
+  framework,
+  command,
+  debugCommand,
+}: TestcaseScore): readonly string[] {
   const format = ({ worst }: SeedScores, place: string, ...more: string[]): readonly string[] => {
     const lines = [...worst.reasons, ...more].flatMap((reason) => reason.split('\n'));
     return worst.verdict === 'holds'
       ? []
       : [[`${testcase}, seed ${worst.seed}, ${place}:`, ...lines].join('\n  ')];
   };
-  const hosted = format(orrery, "on Orrery's network", `to see what happened: ${command}`);
+  const hosted = format(
+    orrery,
+    "on Orrery's network",
+    `to see what happened: ${command}`,
+    `to debug it: ${debugCommand}`,
+  );
   if (framework === undefined) return hosted;
   const native = format(framework, 'in its own framework');
   return isWorse(framework.worst, orrery.worst) ? [...native, ...hosted] : [...hosted, ...native];
