@@ -7,6 +7,8 @@ import { badUsage, UserError } from '../../base/os/user-error.ts';
 import { EXAMPLES_FOLDER, relativeToCwd } from '../../runner/open/examples.ts';
 import { CLASSIC_EXTENSIONS } from '../../runner/open/parse/testcase.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
+import { listBuildWarnings } from '../../systems/course/build.ts';
+import { describeCompiler } from '../../systems/course/compiler.ts';
 import { findSolution, type Solution } from '../../systems/course/find-solution.ts';
 import { listMissingFrameworkFiles } from '../../systems/course/own-framework.ts';
 import { needsStore } from '../../systems/course/testcase-conf.ts';
@@ -35,6 +37,7 @@ export async function gradeSolutions(options: SolutionOptions): Promise<ExitStat
   const testcases = loadTestcases(testcasePaths.length > 0 ? testcasePaths : bundled, CLASSIC_EXTENSIONS);
   const ungraded = testcases.find(({ kind }) => kind !== 'classic');
   if (ungraded) throw badUsage(`${ungraded.file} has no points; to run it under many seeds, use sweep`);
+  err.line(`compiling with ${describeCompiler()}`);
   const paint = await choosePaint(options.color);
   const graded = folders.map((folder, index) => {
     const result = gradeSolution(folder, testcases, options);
@@ -71,6 +74,8 @@ function gradeSolution(folder: string, all: readonly Testcase[], options: Soluti
       brokenCode.add(code);
       return [];
     }
+    for (const warning of code === undefined ? [] : listBuildWarnings(code))
+      remarks.add(`warning: ${warning}`);
     const obstacle = describeObstacle(code);
     if (obstacle !== undefined) remarks.add(`${obstacle}, so only the runs on Orrery's network count`);
     const onRun = (label: string): void => progress.step(label);
