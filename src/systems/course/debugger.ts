@@ -54,7 +54,7 @@ export function runDebugger(program: string, scenario: Scenario, commands?: read
 
 function formatForGdb({ wrapper, program, argument, variables, input }: Launch): readonly string[] {
   const settings = [
-    'unset environment',
+    ...['set confirm off', 'unset environment', 'set confirm on'],
     ...variables.map((variable) => `set environment ${variable}`),
     ...(wrapper.length > 0 ? [`set exec-wrapper ${wrapper.map(quote).join(' ')}`] : []),
     `set args ${quote(argument)}${input === undefined ? '' : ` <${quote(input)} >/dev/null`}`,
