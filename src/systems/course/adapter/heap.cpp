@@ -1,20 +1,33 @@
 // A heap that is zeroed, and reused only much later. Some solutions read what they have deleted, or never wrote, and
 // then depend on every earlier allocation, including those of bridge.cpp. With this heap, those do not matter.
+#include <algorithm>
+#include <cstdint>
 #include <cstdlib>
 #include <deque>
 #include <new>
 #include <unordered_map>
+#include <vector>
 
 namespace {
 
 // A deleted block is freed once later ones add up to this.
 const size_t QUARANTINE_BYTES = 64 << 20;
 const size_t BLOCK_OVERHEAD_BYTES = 32;
+// `calloc` returns multiples of this.
+const size_t ALIGNMENT = 16;
+const size_t REGION_BYTES = 1 << 16;
 
 struct Heap {
-  std::unordered_map<void *, size_t> sizes;
+  // The size of the live block at each address, or 0. A map of single blocks would cost more than the student's code.
+  std::unordered_map<uintptr_t, std::vector<uint32_t>> regions;
   std::deque<std::pair<void *, size_t>> quarantine;
   size_t quarantinedBytes = 0;
+
+  uint32_t &findSize(void *block) {
+    std::vector<uint32_t> &sizes = regions[(uintptr_t)block / REGION_BYTES];
+    sizes.resize(REGION_BYTES / ALIGNMENT);
+    return sizes[(uintptr_t)block % REGION_BYTES / ALIGNMENT];
+  }
 };
 
 // The containers of `Heap` allocate too, and those blocks are not tracked.
@@ -36,7 +49,7 @@ void *operator new(size_t size) {
   if (!block) throw std::bad_alloc();
   if (isBookkeeping) return block;
   isBookkeeping = true;
-  getHeap().sizes[block] = size + BLOCK_OVERHEAD_BYTES;
+  getHeap().findSize(block) = std::min(size, QUARANTINE_BYTES) + BLOCK_OVERHEAD_BYTES;
   isBookkeeping = false;
   return block;
 }
@@ -44,14 +57,13 @@ void *operator new(size_t size) {
 // Ignores a block that did not come from `new`, or was deleted before.
 void operator delete(void *block) noexcept {
   if (isBookkeeping) return free(block);
+  if ((uintptr_t)block % ALIGNMENT != 0) return;
   isBookkeeping = true;
   Heap &heap = getHeap();
-  const auto found = heap.sizes.find(block);
-  if (found != heap.sizes.end()) {
-    heap.quarantine.push_back(*found);
-    heap.quarantinedBytes += found->second;
-    heap.sizes.erase(found);
-  }
+  uint32_t &size = heap.findSize(block);
+  if (size > 0) heap.quarantine.push_back({block, size});
+  heap.quarantinedBytes += size;
+  size = 0;
   for (; heap.quarantinedBytes > QUARANTINE_BYTES; heap.quarantine.pop_front()) {
     free(heap.quarantine.front().first);
     heap.quarantinedBytes -= heap.quarantine.front().second;
