@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { chmodSync, existsSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { attempt, catchError } from '../../base/lib/attempt.ts';
+import { EXIT } from '../../base/os/exit-status.ts';
 import { reportNote } from '../../base/os/notes.ts';
 import { badUsage, UserError } from '../../base/os/user-error.ts';
 import { tryFindProgram } from '../process/find-program.ts';
@@ -46,6 +47,15 @@ const TOOL_TIMEOUT_MS = 600_000;
 const MAX_TOOL_OUTPUT_BYTES = 2 ** 26;
 const TINY_PROGRAM = '#include <string>\nint main() { return std::string().size(); }';
 
+class ConfinementError extends UserError {
+  readonly obstacle: string;
+
+  constructor(obstacle: string) {
+    super(EXIT.badUsage, `cannot confine a solution: ${obstacle}; try again`);
+    this.obstacle = obstacle;
+  }
+}
+
 let knownSystemPaths: readonly string[] | undefined;
 let probe: { readonly obstacle: string | undefined } | undefined;
 let hasWarned = false;
@@ -58,9 +68,8 @@ let hasWarned = false;
 export function findConfinementObstacle(): string | undefined {
   if (probe !== undefined) return probe.obstacle;
   const program = toCachePath([...identifyLauncher(), ...listSystemPaths()], '.tiny');
-  findLauncher();
-  const error = catchError(UserError, () => tryTinyProgram(program));
-  probe = { obstacle: error instanceof UserError ? String(error.cause) : error };
+  const result = catchError(ConfinementError, () => tryTinyProgram(program));
+  probe = { obstacle: result instanceof ConfinementError ? result.obstacle : result };
   return probe.obstacle;
 }
 
@@ -85,7 +94,7 @@ export function checkConfined(scratch: string): void {
   const cause = attempt(() => readFileSync(`${scratch}.error`, 'utf8'));
   if (cause === undefined) return;
   rmSync(`${scratch}.error`);
-  throw Object.assign(badUsage(`cannot confine a solution: ${cause}; try again`), { cause });
+  throw new ConfinementError(cause);
 }
 
 /** Runs a tool that reads a student's files, such as the compiler. */
@@ -94,9 +103,9 @@ export function runTool(command: readonly string[], folder: string, reach: Reach
 }
 
 /** @throws UserError of usage if the compiler has stopped working, as on a full disk */
-export function checkCompiler(): void {
+export function checkCompiler(role: Role = chooseRole('tool')): void {
   using draft = createDraftFolder();
-  const { hasWorked, stderr } = buildTinyProgram(chooseRole('tool'), draft.path);
+  const { hasWorked, stderr } = buildTinyProgram(role, draft.path);
   if (!hasWorked) throw blameCompiler(stderr);
 }
 
@@ -111,7 +120,10 @@ function tryTinyProgram(program: string): string | undefined {
     `${subject} does not work when confined (${stderr.trim().split('\n', 1)})`;
   if (!existsSync(program)) {
     const { hasWorked, stderr } = buildTinyProgram('tool', draft.path);
-    if (!hasWorked) return describe(describeCompiler(), stderr);
+    if (!hasWorked) {
+      checkCompiler('unconfined');
+      return describe(describeCompiler(), stderr);
+    }
     chmodSync(join(draft.path, 'tiny'), 0o755);
     publish(join(draft.path, 'tiny'), program);
   }
@@ -123,8 +135,10 @@ function tryTinyProgram(program: string): string | undefined {
 }
 
 function buildTinyProgram(role: Role, scratch: string): ToolResult {
+  const reach = { readable: [], scratch };
   const command = [...findCompiler().command, '-pthread', '-xc++', '-', '-o', 'tiny'];
-  return runAs(role, command, scratch, { readable: [], scratch }, TINY_PROGRAM);
+  const result = runAs(role, command, scratch, reach, TINY_PROGRAM);
+  return result.hasWorked ? runAs(role, ['ar', 'rcs', 'tiny.a', 'tiny'], scratch, reach) : result;
 }
 
 function runAs(role: Role, command: readonly string[], folder: string, reach: Reach, input = ''): ToolResult {
@@ -172,18 +186,16 @@ function findLauncher(): string {
 /** The compiler may be installed anywhere, so it is asked where it looks for programs, libraries and headers. */
 function listSystemPaths(): readonly string[] {
   if (knownSystemPaths !== undefined) return knownSystemPaths;
-  const tool = realpathSync(tryFindProgram(findCompiler().command[0] ?? '') ?? '/dev/null');
-  const prefixes = [
-    '/',
-    '/usr',
-    '/usr/local',
-    ...(dirname(tool).endsWith('/bin') ? [dirname(dirname(tool))] : []),
-  ];
+  const tools = [findCompiler().command[0] ?? '', 'ar', 'addr2line']
+    .flatMap((name) => tryFindProgram(name) ?? [])
+    .map((path) => realpathSync(path));
+  const bins = tools.map(dirname).filter((folder) => folder.endsWith('/bin'));
+  const prefixes = ['/', '/usr', '/usr/local', ...bins.map(dirname)];
   const searched = askCompiler('-print-search-dirs').stdout.split(/[\n:=]/);
   const included = askCompiler('-E', '-v', '-xc++', '-').stderr.match(/(?<=^ )\/.*/gm) ?? [];
   const paths = [
     ...prefixes.flatMap((prefix) => INSTALLED_FOLDERS.map((name) => join(prefix, name))),
-    ...[...SYSTEM_PATHS, tool, ...searched, ...included].filter(isAbsolute),
+    ...[...SYSTEM_PATHS, ...tools, ...searched, ...included].filter(isAbsolute),
   ];
   const real = [...new Set(paths.flatMap((path) => attempt(() => realpathSync.native(path)) ?? []))];
   knownSystemPaths = real.filter((path) => !real.some((other) => path.startsWith(`${other}/`)));
