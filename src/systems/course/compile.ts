@@ -89,7 +89,9 @@ function runCompiler(folder: string, source: string, flags: readonly string[], s
       readable: [folder, ADAPTER_FOLDER, ...readable],
       scratch,
     });
-  const isUsual = beginsWithStandardHeaders(source, (name) => readSource(folder, name));
+  // The adapter's own code needs no care, and MP1Node.h is the first of the student's that it includes.
+  const first = source.startsWith(ADAPTER_FOLDER) ? 'MP1Node.h' : source;
+  const isUsual = beginsWithStandardHeaders(first, (name) => readSource(folder, name));
   const header = isUsual ? precompileStandardHeaders(flags) : undefined;
   const result = header ? run(['-include', header], [header, `${header}.gch`]) : run([], []);
   // Neither a warning nor a stale precompiled header may fail a solution, or bury its first error.
