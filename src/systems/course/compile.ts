@@ -24,12 +24,14 @@ import { beginsWithStandardHeaders, precompileStandardHeaders } from './standard
 /** With this flag, a debugger shows variables. It finds the sources by the folder that the object names. */
 export const FULL_DEBUG_INFO = '-g2';
 
+/** Differs from each file, which is read as Latin-1. */
+const UNREADABLE = '\uFFFD';
 const MISSING_RETURN = /^(?:\.\/)?(.+:\d+):\d+: warning: .*\[-Wreturn-type\]$/gm;
 
 /** Returns the path of the object. */
 export function compile(folder: string, source: string, flags: readonly string[]): string | UserError {
   const { command, version } = findCompiler();
-  const read = (name: string): string => readSource(folder, name);
+  const read = (name: string): string => readSource(folder, name) ?? UNREADABLE;
   // A new header may take the place of one that was missing, or came from the system.
   const headerNames = readdirSync(folder).filter((name) => /\.h\w*(\.gch)?$/.test(name));
   const place = flags.includes(FULL_DEBUG_INFO) ? resolve(folder) : '';
@@ -72,14 +74,14 @@ export function rejectSolution(folder: string, printed: string): UserError {
   return badInput(formatToolError(`${folder} does not compile:`, printed) + advice);
 }
 
-/** Returns an empty text for a file that the compiler cannot read, so that a link gets nobody another's object. */
-export function readSource(folder: string, name: string): string {
+/** Returns nothing for a file that the compiler cannot read, so that a link gets nobody another's object. */
+export function readSource(folder: string, name: string): string | undefined {
   const path = attempt(() => realpathSync.native(resolve(folder, name)));
-  if (path === undefined || !statSync(path).isFile()) return '';
+  if (path === undefined || !statSync(path).isFile()) return undefined;
   const isOwn = [folder, ADAPTER_FOLDER].some((root) =>
     path.startsWith(join(realpathSync.native(root), '/')),
   );
-  return isOwn || findConfinementObstacle() ? (attempt(() => readFileSync(path, 'latin1')) ?? '') : '';
+  return isOwn || findConfinementObstacle() ? attempt(() => readFileSync(path, 'latin1')) : undefined;
 }
 
 function runCompiler(folder: string, source: string, flags: readonly string[], scratch: string): ToolResult {
@@ -91,7 +93,7 @@ function runCompiler(folder: string, source: string, flags: readonly string[], s
     });
   // The adapter's own code needs no care, and MP1Node.h is the first of the student's that it includes.
   const first = source.startsWith(ADAPTER_FOLDER) ? 'MP1Node.h' : source;
-  const isUsual = beginsWithStandardHeaders(first, (name) => readSource(folder, name));
+  const isUsual = beginsWithStandardHeaders(first, (name) => readSource(folder, name) ?? '');
   const header = isUsual ? precompileStandardHeaders(flags) : undefined;
   const result = header ? run(['-include', header], [header, `${header}.gch`]) : run([], []);
   // Neither a warning nor a stale precompiled header may fail a solution, or bury its first error.
