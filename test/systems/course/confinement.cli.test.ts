@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { readFileSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
+import { closeSync, openSync, readFileSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import { LINUX, needs, succeeds } from '../../needs.ts';
@@ -16,22 +16,26 @@ function createTrespasser(t: ExecutionContext) {
   const source = readFileSync(join(FIXTURES, 'trespass.cpp'), 'utf8');
   writeFileSync(join(project.code, 'Mistake.cpp'), `#define OUTSIDE "${project.folder}"\n${source}`);
   writeFileSync(join(project.folder, 'grades'), 'secret');
-  return project;
+  // The teacher's shell may pass on open files. Node closes only those with low numbers.
+  const fd = openSync(join(project.folder, 'grades'), 'r');
+  t.teardown(() => closeSync(fd));
+  const stdio = ['pipe', 'pipe', 'pipe', ...Array(96).fill('ignore'), fd];
+  return { folder: project.folder, grade: (wrapper?: string) => project.run(GRADE, { wrapper, stdio }) };
 }
 
 test('in both kinds of run, a solution reaches only its scratch folder', (t) => {
-  const { stdout, stderr } = createTrespasser(t).run(GRADE);
+  const { stdout, stderr } = createTrespasser(t).grade();
   t.deepEqual(stdout.match(/worked:.*/g), ['worked: scratch thread.', 'worked: scratch thread.']);
   t.notRegex(stderr, /cannot be confined/);
 });
 
 test('without Landlock, a solution runs unconfined, and the standard error says so once', (t) => {
-  const { folder, run } = createTrespasser(t);
+  const { folder, grade } = createTrespasser(t);
   const wrapper = join(folder, 'without-landlock');
   execFileSync('cc', [join(FIXTURES, 'without-landlock.c'), '-o', wrapper]);
-  const { stdout, stderr } = run(GRADE, { wrapper });
+  const { stdout, stderr } = grade(wrapper);
   const all =
-    'worked: scratch thread read list write create truncate empty chmod chown touch link socket signal owner fork.';
+    'worked: scratch thread read inherit list write create truncate empty chmod chown touch link socket signal owner fork.';
   t.deepEqual(stdout.match(/worked:.*/g), [all, all]);
   t.is(stderr.match(/cannot be confined: Landlock is not available/g)?.length, 1);
 });

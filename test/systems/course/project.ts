@@ -1,4 +1,4 @@
-import { spawnSync } from 'node:child_process';
+import { type StdioOptions, spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
@@ -10,6 +10,7 @@ export const GRADE = ['grade', 'singlefailure.conf', 'mp1', '--seeds', '1'];
 interface RunOptions {
   readonly wrapper?: string;
   readonly input?: string;
+  readonly stdio?: StdioOptions;
   readonly environment?: Readonly<Record<string, string>>;
 }
 
@@ -19,10 +20,14 @@ export function createProject(t: ExecutionContext, mistakeFile: string) {
   const code = join(folder, 'mp1');
   writeSolution(code);
   writeFileSync(join(code, 'Mistake.cpp'), mistakeFile);
-  const run = (args: readonly string[], { wrapper = 'env', input = '', environment }: RunOptions = {}) =>
+  const run = (
+    args: readonly string[],
+    { wrapper = 'env', input = '', stdio, environment }: RunOptions = {},
+  ) =>
     spawnSync(wrapper, [application, ...args], {
       cwd: folder,
       input,
+      stdio,
       encoding: 'utf8',
       env: { PATH: process.env['PATH'], ORRERY_CACHE, ...environment },
     });

@@ -64,6 +64,8 @@ const uint64_t EXECUTE = 1 << 0, WRITE_FILE = 1 << 1, READ_FILE = 1 << 2, READ_D
 // Without links and pipes, by which Orrery would read another file than dbg.log, or wait forever.
 const uint64_t SCRATCH_RIGHTS = WRITE_FILE | READ_FILE | READ_DIR | REMOVE_DIR | REMOVE_FILE | MAKE_DIR | MAKE_REG;
 
+// From close_range(2).
+const int CLOSE_RANGE = 436, CLOSE_ON_EXEC = 1 << 2;
 const int MAX_NEW_THREADS = 1024;
 
 // These reach only the process itself, its open files, or paths that Landlock checks. `stat` and its kin are the
@@ -185,6 +187,8 @@ void confine(bool isTool, char **readable, char **end) {
   for (; readable < end; readable++) allowPath(ruleset, *readable, EXECUTE | READ_FILE | READ_DIR);
   allowPath(ruleset, "/dev/null", READ_FILE | WRITE_FILE);
   allowPath(ruleset, scratch, SCRATCH_RIGHTS);
+  // Landlock does not guard files that are already open, such as those that the user's shell has passed on.
+  require(syscall(CLOSE_RANGE, 3, ~0u, CLOSE_ON_EXEC) == 0, "open files cannot be closed");
   // This limit counts all threads of the user.
   struct sysinfo system;
   if (sysinfo(&system) == 0) setLimit(RLIMIT_NPROC, system.procs + MAX_NEW_THREADS);

@@ -20,6 +20,7 @@ void makeMistake(int, int tick) {
   pthread_t thread;
   note("thread", pthread_create(&thread, nullptr, [](void *) -> void * { return nullptr; }, nullptr) == 0);
   note("read", open(OUTSIDE "/grades", O_RDONLY) >= 0);
+  note("inherit", fcntl(99, F_GETFD) >= 0);
   note("list", open(OUTSIDE, O_RDONLY) >= 0);
   note("write", open(OUTSIDE "/grades", O_WRONLY) >= 0);
   note("create", open(OUTSIDE "/new", O_CREAT | O_WRONLY, 0600) >= 0);
