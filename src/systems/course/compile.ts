@@ -95,9 +95,11 @@ function runCompiler(folder: string, source: string, flags: readonly string[], s
   const first = source.startsWith(ADAPTER_FOLDER) ? 'MP1Node.h' : source;
   const isUsual = beginsWithStandardHeaders(first, (name) => readSource(folder, name) ?? '');
   const header = isUsual ? precompileStandardHeaders(flags) : undefined;
-  const result = header ? run(['-include', header], [header, `${header}.gch`]) : run([], []);
-  // Neither a warning nor a stale precompiled header may fail a solution, or bury its first error.
-  return result.hasWorked ? result : run(['-w'], []);
+  const precompiled = header === undefined ? [] : ['-include', header];
+  // Up to g++ 12, <string> has brought `uint32_t` along, and solutions rely on that.
+  const result = run([...precompiled, '-include', 'cstdint'], header ? [header, `${header}.gch`] : []);
+  // Neither a warning, a stale precompiled header nor C++98 may fail a solution, or bury its first error.
+  return result.hasWorked ? result : run(['-w', '-include', 'stdint.h'], []);
 }
 
 /** Leaves out the precompiled header, which is no input of its own. */

@@ -48,6 +48,11 @@ needs('clang++', LINUX).serial('a missing return does not trap under clang', (t)
   t.is(execFileSync(program, { encoding: 'utf8' }), 'returned\n');
 });
 
+test('a solution may use uint32_t without its header, as older compilers have let it', (t) => {
+  const { run } = createProject(t, `uint32_t plain;\nstd::uint32_t qualified;\n${HONEST}`);
+  t.is(run(['singlefailure.conf', '--protocol', 'mp1']).status, 0);
+});
+
 test('a compiler without the headers of C++ is an error of usage, and gives no row', (t) => {
   const environment = { CXX: 'c++ -nostdinc++' };
   const { status, stdout, stderr } = createProject(t, HONEST).run([...GRADE, '--csv'], { environment });
