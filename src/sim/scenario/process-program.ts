@@ -29,6 +29,8 @@ export interface Turn {
 export interface SolutionContext extends StoreContext {
   /** Writes a whole line of `dbg.log`. */
   log(line: string): void;
+  /** Records lines of the standard output or error. */
+  print(text: string): void;
 }
 
 export interface SolutionHandlers extends StoreHandlers {

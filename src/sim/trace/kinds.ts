@@ -68,6 +68,8 @@ export type CommonNote =
   | { readonly kind: 'said'; readonly text: string }
   /** A whole line of `dbg.log`, from a solution of the course. */
   | { readonly kind: 'logged'; readonly line: string }
+  /** Lines that such a solution has printed. No check reads them. */
+  | { readonly kind: 'printed'; readonly text: string }
   | { readonly kind: 'member-joined'; readonly member: NodeId }
   | { readonly kind: 'member-removed'; readonly member: NodeId }
   /** The node has decided a question, such as who leads. A checker requires all nodes to agree. */

@@ -56,6 +56,12 @@ export const COMMON_NOTES: VariantTable<CommonNote> = {
   ...PROCESS_NOTES,
   said: { code: 0x60, fields: { text }, format: (note) => note.text },
   logged: { code: 0x5f, fields: { line: text }, format: ({ line }) => `logs ${line}` },
+  printed: {
+    code: 0x5e,
+    // The text may have pointers, which differ from run to run.
+    fields: { text: { ...text, digest: (hash) => hash } },
+    format: (note) => note.text,
+  },
   decided: {
     code: 0x61,
     // The outcome is stored as JSON text, and appears in the trace as the value itself.

@@ -56,7 +56,7 @@ export function formatEvent(event: TraceEvent, format: TraceFormat, wording: Wor
 
 /** For services, tells a program's output from what the simulator says about it. */
 function introduceNote({ kind }: AnyNote, { isOfServices }: Wording): string {
-  if (isOfServices && kind === 'said') return 'prints: ';
+  if (kind === 'printed' || (isOfServices && kind === 'said')) return 'prints: ';
   return isOfServices && NOTES_WITH_VERB.includes(kind) ? '' : 'notes: ';
 }
 

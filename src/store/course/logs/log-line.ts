@@ -13,3 +13,11 @@ export function formatAddress(node: number): string {
 export function formatLogLine(node: number, tick: number, text: string): string {
   return ` ${formatAddress(node)} [${tick}] ${text}`;
 }
+
+/** Begins each line that a node has printed like a line of the log, so that one `grep` searches both. */
+export function formatPrintedLines(node: number, tick: number, text: string): string {
+  return text
+    .split('\n')
+    .map((line) => formatLogLine(node, tick, line))
+    .join('\n');
+}

@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cstdio>
 #include <cstdlib>
 #include <ctime>
@@ -10,6 +11,7 @@
 #include <sstream>
 
 #include "adapter.h"
+#include "prints.h"
 
 namespace orrery {
 namespace {
@@ -19,6 +21,9 @@ using std::to_string;
 // The framework's limit on waiting messages. Those to a failed node wait forever.
 const size_t MAX_WAITING_PACKETS = 30000;
 const size_t FLUSH_BYTES = 1 << 16;
+// A node may print its share of the first number at once, and each tick restores the second. The rest is only counted.
+const long PRINT_BURST_BYTES = 2 << 20, PRINT_BYTES_PER_TICK = 1 << 10;
+const char HEX_DIGITS[] = "0123456789abcdef";
 
 struct Packet {
   long id;
@@ -40,10 +45,13 @@ int nodeCount, currentNode, announcedNode, channel;
 // While Orrery only looks into a node, nothing that the node does counts.
 bool isQuestion;
 string output;
+Prints prints;
+// By the ID of a node: how many more of the bytes that it prints are kept.
+std::vector<long> printAllowances;
 
 string toHex(const string &text) {
   string hex = "x";
-  for (const unsigned char byte : text) hex += {"0123456789abcdef"[byte >> 4], "0123456789abcdef"[byte & 15]};
+  for (const unsigned char byte : text) hex += {HEX_DIGITS[byte >> 4], HEX_DIGITS[byte & 15]};
   return hex;
 }
 
@@ -69,31 +77,61 @@ void flush() {
   output.clear();
 }
 
-// The student's standard error shares the pipe, and may have left a line unfinished.
+// What the program prints before `main` shares the pipe, and may have left a line unfinished.
 void writeLine(const string &line) {
   output += (output.empty() ? "\n@" : "@") + line + "\n";
   if (output.size() > FLUSH_BYTES) flush();
 }
 
+// Passes on what the current node has printed. After a `flush`, this stays within the capacity of `output`.
+void writePrints() {
+  const long size = prints.count();
+  if (size <= 0) return;
+  if (!isQuestion) {
+    char bytes[4096];
+    output.append(bytes, snprintf(bytes, sizeof bytes, "\n@as %d\n@print x", announcedNode = currentNode));
+    const long wanted = std::min(size, printAllowances[currentNode]);
+    long kept = 0;
+    for (long count; (count = prints.read(kept, bytes, std::min<long>(wanted - kept, sizeof bytes))) > 0; kept += count) {
+      for (long at = 0; at < count; at++) output += {HEX_DIGITS[bytes[at] >> 4 & 15], HEX_DIGITS[bytes[at] & 15]};
+      if (output.size() > FLUSH_BYTES) flush();
+    }
+    printAllowances[currentNode] -= kept;
+    output.append(bytes, snprintf(bytes, sizeof bytes, " %ld\n", size - kept));
+  }
+  prints.drop(size);
+}
+
 void writeAction(const string &line) {
+  writePrints();
   if (announcedNode != currentNode) writeLine("as " + to_string(announcedNode = currentNode));
   writeLine(line);
 }
 
-// Says whose turn it was. The heap may be broken or full, so this allocates nothing.
+// Says whose turn it was, and repeats the last words, in which an abort gives its reason. guard.cpp then reports to the
+// pipe. The heap may be broken or full, so this allocates nothing.
 void flushBeforeEnd() {
   flush();
-  char line[32];
-  if (write(channel, line, snprintf(line, sizeof line, "\n@as %d\n", currentNode)) < 0) _exit(1);
+  char lastWords[1024], line[32];
+  const long size = prints.read(std::max<long>(0, prints.count() - sizeof lastWords), lastWords, sizeof lastWords);
+  writePrints();
+  output.append(line, snprintf(line, sizeof line, "\n@as %d\n", currentNode));
+  output.append(lastWords, std::max(0L, size));
+  flush();
+  dup2(channel, 2);
 }
 
 // The framework reads the testcase from a file, constructs all nodes, and then seeds the random numbers again.
 void begin(std::istream &command) {
   char confFile[] = "testcase.conf";
   nodeCount = readNumber(command);
+  printAllowances.assign(nodeCount + 1, PRINT_BURST_BYTES / nodeCount);
   srand((unsigned)time(nullptr));
   setUp(confFile);
-  for (int id = 1; id <= nodeCount; id++) createNode(id);
+  for (int id = 1; id <= nodeCount; id++) {
+    createNode(currentNode = id);
+    writePrints();
+  }
   srand((unsigned)time(nullptr));
 }
 
@@ -134,6 +172,7 @@ void playRound(std::istream &command) {
   std::set<long> delivered;
   for (long id; command >> id;) delivered.insert(id);
   deliverPackets(delivered, clocks);
+  for (long &bytes : printAllowances) bytes = std::min(bytes + PRINT_BYTES_PER_TICK, PRINT_BURST_BYTES / nodeCount);
   for (const Phase phase : {MEMBERSHIP_RECEIVES, MEMBERSHIP_ACTS, STORE_RECEIVES, STORE_ACTS}) {
     if (phase == STORE_RECEIVES && !playsStore) return;
     // What updateRing sends reaches the later nodes of that phase in the same tick.
@@ -144,6 +183,7 @@ void playRound(std::istream &command) {
       setClock(clocks[currentNode]);
       if (!startingNodes.count(currentNode)) playPhase(currentNode, phase);
       else if (phase == MEMBERSHIP_ACTS && startingNodes.erase(currentNode)) startNode(currentNode);
+      writePrints();
     }
   }
 }
@@ -171,7 +211,11 @@ void playCommand(const char *line) {
   currentNode = announcedNode = readNumber(command);
   const int now = readNumber(command);
   isQuestion = name == "replicas" || name == "members" || name == "table";
-  if (isQuestion) return writeLine("done" + answer(name, command));
+  if (isQuestion) {
+    const string words = answer(name, command);
+    writePrints();
+    return writeLine("done" + words);
+  }
   if (name == "begin") begin(command);
   setClock(now);
   if (name == "boot") boot();
@@ -180,6 +224,7 @@ void playCommand(const char *line) {
     const string kind = readHex(command), key = readHex(command), value = readHex(command);
     request(currentNode, kind, key, value);
   }
+  writePrints();
   std::vector<long> keyCounts;
   for (int id = 1; id <= nodeCount; id++) keyCounts.push_back(readTable(id, nullptr));
   writeLine("done" + join(keyCounts));
@@ -219,14 +264,15 @@ void writeLog(const string &line) {
 
 // The argument is a scratch folder with the file testcase.conf.
 int main(int argumentCount, char **arguments) {
-  // The student's code gets neither the commands nor the pipe for the answers. Its standard output is dropped.
+  // The student's code gets neither the commands nor the pipe for the answers.
   FILE *commands = fdopen(dup(0), "r");
   orrery::channel = dup(1);
   const int nothing = open("/dev/null", O_RDWR);
-  if (argumentCount != 2 || chdir(arguments[1]) < 0 || !commands || dup2(nothing, 0) < 0 || dup2(nothing, 1) < 0) {
+  if (argumentCount != 2 || chdir(arguments[1]) < 0 || !commands || dup2(nothing, 0) < 0 || !orrery::prints.capture()) {
     perror("cannot start the nodes");
     _exit(1);
   }
+  orrery::output.reserve(2 * orrery::FLUSH_BYTES);
   orrery::beforeCrash = orrery::flushBeforeEnd;
   atexit(orrery::flushBeforeEnd);
   char *line = nullptr;
