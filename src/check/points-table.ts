@@ -11,6 +11,14 @@ export interface PointsRow {
   readonly gradable: boolean;
   /** What the log showed, such as `90 joins`, or why points were not earned. */
   readonly seen: string;
+  readonly operation?: MissedOperation;
+}
+
+/** The client's operation that has lost the points, and the line of the log that is to blame, if any is. */
+export interface MissedOperation {
+  readonly key: string;
+  readonly tick: number;
+  readonly line?: string;
 }
 
 export interface PointsTable {
@@ -27,6 +35,7 @@ export type ClaimResult =
   | { readonly seen: string }
   | {
       readonly violation: string;
+      readonly operation?: MissedOperation;
       /** Partial credit: `correct` out of `total` nodes met the requirement. */
       readonly share?: { readonly correct: number; readonly total: number };
     };
@@ -36,9 +45,9 @@ export const NO_NODES: ClaimResult = { violation: 'the log has no APP line, so i
 /** Creates the row for a requirement that was checked. Partial credit is rounded down. */
 export function createGradedRow(claim: string, points: number, finding: ClaimResult): PointsRow {
   if ('seen' in finding) return { claim, points, earned: points, gradable: true, seen: finding.seen };
-  const { violation, share = { correct: 0, total: 1 } } = finding;
+  const { violation, operation, share = { correct: 0, total: 1 } } = finding;
   const earned = Math.floor((points * share.correct) / share.total);
-  return { claim, points, earned, gradable: true, seen: violation };
+  return { claim, points, earned, gradable: true, seen: violation, ...(operation && { operation }) };
 }
 
 /** Creates the row for a requirement that the cluster is too small to test. */

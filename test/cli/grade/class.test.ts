@@ -62,7 +62,10 @@ test('if names contain the testcases, each student gets one line with all of the
   t.is(status, 3, stdout);
   t.regex(stdout, /^the logs in \.\n +points +read +singlefailure\n/);
   t.regex(stdout, /\n {2}✓ {2}ann +70\/70 +40\/40 +30\/30\n/);
-  t.regex(stdout, /\n {2}✗ {2}bob +\d+\/70 +\d+\/40 +0\/30 {2}read: no replica answered, .*3 or 4\n/);
+  t.regex(
+    stdout,
+    /\n {2}✗ {2}bob +\d+\/70 +\d+\/40 +0\/30 {2}read: 1 line says success instead of 3 or 4; no replica logs a result\n/,
+  );
   t.regex(
     stdout,
     /\n {2}✗ {2}cleo +30\/30 {2}read: cleo\/old-read\.log and cleo\/read\.log: keep only one of these logs\n/,

@@ -34,7 +34,6 @@ const NO_END = Number.POSITIVE_INFINITY;
 interface StoreLog {
   readonly cluster: LoggedCluster;
   readonly operations: OperationLog;
-  readonly judgesOnlyResults?: boolean | undefined;
 }
 
 export function gradeCreate(log: StoreLog): readonly PointsRow[] {
@@ -111,8 +110,7 @@ function judgeBatch(
 
 /** Returns a violation unless nodes failed at exactly the planned ticks, up to the start of this step. */
 function findWrongFailures({ tick: stepTick }: GradedStep, log: StoreLog): ClaimResult | undefined {
-  const { cluster, judgesOnlyResults } = log;
-  if (judgesOnlyResults) return undefined;
+  const { cluster } = log;
   const startDelay = getStartDelay(cluster.size);
   const expectedTicks = listFailureTicks(cluster.size, stepTick).map((tick) => tick + startDelay);
   const actualTicks = cluster.failures
@@ -208,7 +206,6 @@ function findWrongCreation(
   { request, serverResults }: LoggedOperation,
   log: StoreLog,
 ): ClaimResult | undefined {
-  if (log.judgesOnlyResults) return undefined;
   const creation = findCreation(request.key, log);
   if (creation === undefined) return { violation: `key ${request.key} was never created` };
   const { value } = creation.request;

@@ -75,7 +75,7 @@ export class Grader {
   #rows(options: RubricOptions): readonly PointsRow[] {
     const cluster = this.#cluster;
     const startDelay = getStartDelay(cluster.size);
-    const log = { cluster, operations: this.#operations, judgesOnlyResults: options.judgesOnlyResults };
+    const log = { cluster, operations: this.#operations };
     const plan = { failTick: FAILURE_TICK + startDelay, points: LOSSLESS_POINTS };
     const half = Math.floor(cluster.size / 2);
     switch (this.#subject) {

@@ -33,7 +33,10 @@ test('a wrong value is named, in a complete log that ends with a debug line', (t
       `${log.replaceAll(/(coordinator: read success.*value=).*/g, '$1')}\n${REPAIR_LINE}\n 1.0.0.0:0 [699] bye`,
   );
   t.is(points.earned, 31);
-  t.regex(points.rows[1]?.seen ?? '', /^coordinator \S+ said an empty value instead of value value79;/);
+  t.regex(
+    points.rows[1]?.seen ?? '',
+    /this line lacks the value value79: "\S+ \[177\] coordinator: read success.*value="$/,
+  );
   t.deepEqual(remarks, []);
 });
 
@@ -42,7 +45,7 @@ test('a success for a missing key is named', (t) => {
     log.replaceAll(/read fail(.*invalidKey)/g, 'read success$1, value='),
   );
   t.is(points.earned, 37);
-  t.regex(points.rows[5]?.seen ?? '', /the coordinator succeeded; expected: .*the coordinator failed;/);
+  t.regex(points.rows[5]?.seen ?? '', /this line says success.*: ".*server: read success.*invalidKey/);
 });
 
 test('the log of a program that has crashed after the last step gets a remark', (t) => {

@@ -1,4 +1,5 @@
 /** Grades the key-value testcases for the `CourseGrader`, by counting success and failure lines. */
+import { formatCount } from '../../../../base/lib/words.ts';
 import type { OperationKind } from '../../../../base/model/operation.ts';
 import type { ClaimResult, PointsRow } from '../../../../check/points-table.ts';
 import {
@@ -10,7 +11,8 @@ import {
   listGradedSteps,
   REPLICAS,
 } from '../store-rubric.ts';
-import type { ResultQuery, StoreLines } from './store-lines.ts';
+import { explainCount, quote } from './explain-count.ts';
+import type { OperationLine, ResultLine, ResultQuery, StoreLines } from './store-lines.ts';
 
 /** An end tick that means "until the end of the log". */
 const NO_END = Number.POSITIVE_INFINITY;
@@ -33,12 +35,21 @@ export function gradeDeleteLines(lines: StoreLines, nodeCount: number): readonly
     result: 'fail',
     from: 0,
     before: NO_END,
-    substrings: [INVALID_KEY],
+    operation: findInvalidOperation(lines, 'delete'),
+    value: '',
   } as const;
   return [
     gradeClaim(DELETE_CLAIM, nodeCount, () => judgeEveryKey(lines, 'delete', keyCount, linesPerKey)),
     gradeClaim(INVALID_DELETE_CLAIM, nodeCount, () => judgeCount(lines, invalidKeyQuery, [linesPerKey])),
   ];
+}
+
+/** The course counts the lines of `INVALID_KEY` even if the log lacks its operation. */
+function findInvalidOperation(lines: StoreLines, verb: OperationKind): OperationLine {
+  const operation = lines.operations(verb).find(({ key }) => key === INVALID_KEY);
+  return (
+    operation ?? { tick: 0, coordinator: 'which the log does not name', key: INVALID_KEY, value: undefined }
+  );
 }
 
 /** While all nodes are up, an operation logs one result line per replica, plus the coordinator's. */
@@ -54,20 +65,33 @@ function judgeEveryKey(
   linesPerKey: number,
 ): ClaimResult {
   if (keyCount < 1) return { violation: `no ${verb} in the log` };
-  const successCountByKey = lines.successes(verb);
+  const successesByKey = lines.successes(verb);
   const wrongKeys = lines
     .operations(verb)
-    .filter(({ key }) => key !== INVALID_KEY && successCountByKey.get(key) !== linesPerKey);
+    .filter(({ key }) => key !== INVALID_KEY && successesByKey.get(key)?.length !== linesPerKey);
   const [example] = wrongKeys;
   if (example !== undefined) {
     const moreKeys = wrongKeys.length > 1 ? ` (and ${wrongKeys.length - 1} more keys)` : '';
-    const finding = `${successCountByKey.get(example.key) ?? 0} lines say success`;
-    return { violation: `key ${example.key}: ${finding} instead of ${linesPerKey}${moreKeys}` };
+    const query = {
+      verb,
+      result: 'success',
+      from: 0,
+      before: NO_END,
+      operation: example,
+      value: '',
+    } as const;
+    const wrong = reportCount(lines, query, successesByKey.get(example.key) ?? [], [linesPerKey]);
+    return { ...wrong, violation: `key ${example.key}${moreKeys}: ${wrong.violation}` };
   }
-  const successLineCount = [...successCountByKey.values()].reduce((sum, count) => sum + count, 0);
-  if (successLineCount !== keyCount * linesPerKey)
-    return { violation: `${successLineCount} lines say success instead of ${keyCount * linesPerKey}` };
-  return { seen: `${linesPerKey} success lines for each of ${keyCount} keys` };
+  const successes = [...successesByKey.values()].flat();
+  if (successes.length === keyCount * linesPerKey)
+    return { seen: `${linesPerKey} success lines for each of ${keyCount} keys` };
+  const keys = new Set(lines.operations(verb).map(({ key }) => key));
+  const stray = successes.find(({ key }) => key === INVALID_KEY || !keys.has(key));
+  const finding = `${successes.length} lines say success instead of ${keyCount * linesPerKey}`;
+  return {
+    violation: stray ? quote(`${finding}; this line has none of the ${keyCount} keys`, stray).text : finding,
+  };
 }
 
 /** The last two steps start at the same tick and both run to the end of the log. */
@@ -88,21 +112,43 @@ export function gradeStepLines(
     gradeClaim(step, nodeCount, () => {
       const { result, allowedCounts } = step.courseLines;
       const [firstOperation] = operations;
-      const from = operations[index]?.tick;
+      const own = operations[index];
       const before = index < steps.length - OPEN_ENDED_STEP_COUNT ? operations[index + 1]?.tick : NO_END;
-      if (firstOperation === undefined || from === undefined || before === undefined)
+      if (firstOperation === undefined || own === undefined || before === undefined)
         return { violation: `the log has ${operations.length} of ${steps.length} ${verb} operations` };
       // All steps but the last use the first operation's key and value. Only success lines show the value.
-      const valueSubstrings = result === 'success' ? [firstOperation.value ?? ''] : [];
-      const substrings = step.key === 'invalid' ? [INVALID_KEY] : [firstOperation.key, ...valueSubstrings];
-      return judgeCount(lines, { verb, result, from, before, substrings }, allowedCounts);
+      const value = result === 'success' ? (firstOperation.value ?? '') : '';
+      const key = step.key === 'invalid' ? INVALID_KEY : firstOperation.key;
+      // The last two share a tick, so their lines may have either order.
+      const operation = operations.find((other) => other.tick === own.tick && other.key === key) ?? {
+        ...own,
+        key,
+      };
+      return judgeCount(lines, { verb, result, from: own.tick, before, operation, value }, allowedCounts);
     }),
   );
 }
 
 function judgeCount(lines: StoreLines, query: ResultQuery, allowedCounts: readonly number[]): ClaimResult {
-  const lineCount = lines.count(query);
-  const finding = lineCount === 1 ? `1 line says ${query.result}` : `${lineCount} lines say ${query.result}`;
-  if (allowedCounts.includes(lineCount)) return { seen: finding };
-  return { violation: `${finding} instead of ${allowedCounts.join(' or ')}` };
+  const counted = lines.select(query);
+  if (allowedCounts.includes(counted.length)) return { seen: formatLineCount(counted, query) };
+  return reportCount(lines, query, counted, allowedCounts);
+}
+
+function reportCount(
+  lines: StoreLines,
+  query: ResultQuery,
+  counted: readonly ResultLine[],
+  allowedCounts: readonly number[],
+): Extract<ClaimResult, { readonly violation: string }> {
+  const { text, line } = explainCount(lines, query, counted, allowedCounts);
+  const { key, tick } = query.operation;
+  return {
+    violation: `${formatLineCount(counted, query)} instead of ${allowedCounts.join(' or ')}; ${text}`,
+    operation: { key, tick, ...(line !== undefined && { line }) },
+  };
+}
+
+function formatLineCount({ length }: readonly ResultLine[], { result }: ResultQuery): string {
+  return `${formatCount(length, 'line says', 'lines say')} ${result}`;
 }

@@ -1,13 +1,8 @@
-import {
-  createPointsTable,
-  isMissed,
-  type PointsRow,
-  type PointsTable,
-} from '../../../../check/points-table.ts';
+import { createPointsTable, type PointsRow, type PointsTable } from '../../../../check/points-table.ts';
 import type { LogRecord } from '../../logs/log-record.ts';
 import { getStartDelay } from '../deadlines.ts';
 import { LOSSLESS_POINTS, LOSSY_POINTS } from '../grade-membership.ts';
-import { findLastActTick, Grader } from '../grader.ts';
+import { findLastActTick } from '../grader.ts';
 import type { RubricOptions } from '../store-rubric.ts';
 import type { ClassicTestcaseKind } from '../subject.ts';
 import { gradeMembershipLines } from './count-membership.ts';
@@ -29,8 +24,6 @@ export class CourseGrader {
   readonly #loggedNodes = new Set<number>();
   readonly #memberLines = new MemberLines();
   readonly #storeLines = new StoreLines();
-  /** All that the strict grader needs to judge operations. */
-  readonly #storeRecords: LogRecord[] = [];
 
   /** @param assignedNodeCount the cluster size that the assignment requires */
   constructor(subject: ClassicTestcaseKind, assignedNodeCount: number) {
@@ -41,7 +34,6 @@ export class CourseGrader {
   addRecord(record: LogRecord): void {
     this.#loggedNodes.add(record.node);
     if (record.kind === 'app') this.#startedNodes.add(record.node);
-    if (record.kind !== 'joined' && record.kind !== 'removed') this.#storeRecords.push(record);
   }
 
   addLine(line: string): void {
@@ -59,32 +51,7 @@ export class CourseGrader {
   }
 
   grade(options: RubricOptions = {}): PointsTable {
-    return createPointsTable(this.#addReasons(this.#rows(options)));
-  }
-
-  /** A wrong count of lines says little about an operation, so the reason comes from the strict grader. */
-  #addReasons(rows: readonly PointsRow[]): readonly PointsRow[] {
-    const requests = this.#storeRecords.filter((record) => record.kind === 'operation');
-    const graded = requests.filter(({ verb }) => verb === this.#subject);
-    if (graded.length === 0 || !rows.some(isMissed)) return rows;
-    // The course ignores the lines of repairs, unless they have the verb and the key of a graded operation.
-    const keys = new Set(graded.map(({ key }) => key));
-    const firstTick = graded.reduce((first, { tick }) => Math.min(first, tick), Infinity);
-    const counted = this.#storeRecords.filter(
-      (record) =>
-        !('transId' in record) ||
-        record.tick < firstTick ||
-        (record.verb === this.#subject && keys.has(record.key)),
-    );
-    const strictRows = Grader.fromRecords(this.#subject, counted)
-      .grade({ judgesOnlyResults: true })
-      .rows.filter(isMissed);
-    return rows.map((row) => {
-      const strictRow = strictRows.find(({ claim }) => claim === row.claim);
-      return strictRow && isMissed(row)
-        ? { ...row, seen: `${strictRow.seen}; by the course's count, ${row.seen}` }
-        : row;
-    });
+    return createPointsTable(this.#rows(options));
   }
 
   #rows({ allowsHalfFailed }: RubricOptions): readonly PointsRow[] {

@@ -206,3 +206,36 @@ test('a smaller group than was assigned earns no joins, a larger one is taken as
   t.is(countLines('single-failure', membershipLog(4, [3]).join('\n'), 4).earned, 30);
   t.deepEqual(pointsOf('single-failure', membershipLog(12, [3])), [10, 10, 10]);
 });
+
+/** What a log has, the row that loses its points, and the end of the reason. */
+const REASONS: readonly (readonly [string, Fault, number, string])[] = [
+  [
+    'a timestamp in the values of replicas is no reason',
+    (log) => changeAll('server: read success', /$/, ':101:0')(without('[177] coordinator')(log)),
+    1,
+    'the coordinator, 1.0.0.0:0, logs no result',
+  ],
+  [
+    'an unknown key is quoted',
+    changeAll('[176] server', 'key00', 'key0'),
+    1,
+    'has another key instead of key00, and so does 1 more: "2.0.0.0:0 [176] server: read success at time 176, transID=101, key=key0, value=value0"',
+  ],
+  [
+    'a late decision is quoted',
+    changeAll('[227] coordinator', /227/g, '280'),
+    2,
+    'comes after the next operation, at tick 275: "1.0.0.0:0 [280] coordinator: read fail at time 280, transID=102, key=key00"',
+  ],
+  [
+    'of two empty keys in one tick, the transaction decides',
+    (log) => changeAll('[287] coordinator', /key=.*/, 'key=')(without('9.0.0.0:0 [286]')(log)),
+    5,
+    'has an empty key instead of invalidKey: "1.0.0.0:0 [287] coordinator: read fail at time 287, transID=105, key="',
+  ],
+];
+
+for (const [title, fault, row, reason] of REASONS)
+  test(`in the reason for lost points, ${title}`, (t) => {
+    t.is(countLines('read', fault(READ).join('\n')).rows[row]?.seen.slice(-reason.length), reason);
+  });
