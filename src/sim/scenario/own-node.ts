@@ -6,6 +6,8 @@ import type { Scenario } from './scenario.ts';
 /** The time in which a node must reply, or finish its repairs. The classic testcases leave at least 400 ticks. */
 export const SETTLE_TICKS = 300;
 const REPLICAS = 3;
+/** The kind of an impossible state. */
+export const UNTOLD_KNOWLEDGE = 'a node knows what no message has told it';
 
 /** Where an explanation of an own node's impossible state begins to look. */
 export interface StateClue {
@@ -15,6 +17,13 @@ export interface StateClue {
   readonly observer?: number;
   /** Absent if only the state at the end is wrong. */
   readonly tick?: number;
+}
+
+/** A state that no correct node reaches, and where to look for its cause. */
+export interface StateFinding extends StateClue {
+  /** A label without keys, nodes or ticks. */
+  readonly kind: string;
+  readonly why: string;
 }
 
 export interface Quorums {

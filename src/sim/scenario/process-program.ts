@@ -1,3 +1,4 @@
+import type { StateFinding } from './own-node.ts';
 import type { StoreContext, StoreHandlers } from './protocol.ts';
 import type { ProtocolProgram } from './protocol-program.ts';
 import type { Scenario } from './scenario.ts';
@@ -31,11 +32,25 @@ export interface SolutionContext extends StoreContext {
   log(line: string): void;
   /** Records lines of the standard output or error. */
   print(text: string): void;
+  /** Fails the run for what only the host of the nodes can see. */
+  report(finding: StateFinding): void;
+}
+
+/** What the trace shows of a message of such a solution. */
+export interface SolutionPacket {
+  readonly kind: string;
+  /** Bytes may hold pointers, which would make traces differ, so only a text is shown. Others have their size. */
+  readonly text?: string;
+  readonly bytes?: number;
+  readonly key?: string | undefined;
+  readonly id: number;
 }
 
 export interface SolutionHandlers extends StoreHandlers {
   /** The entries of the node's own membership list. */
   listMembers?(): readonly { readonly id: number; readonly heartbeat: number }[];
+  /** The entries of the node's own ring, such as `n3 at 217`. Empty if it is not found. */
+  listRing?(): readonly string[];
   /** Whether `records` reads the table that the solution uses. */
   hasTable?(): boolean;
 }

@@ -1,32 +1,30 @@
 /**
  * Finds the client's request that a student's log line is about, for `explain` and the checks of the state. Students
  * number their transactions as they like, so this is a guess if two coordinators use one number for one key at once.
- * Points never depend on it.
+ * Points never depend on it. Time is no evidence, since clocks may be skewed, and a request may wait for the store.
  */
 import type { Operation } from '../../base/model/operation.ts';
+import type { SolutionPacket } from '../../sim/scenario/process-program.ts';
 import type { Answer, StoreContext } from '../../sim/scenario/protocol.ts';
+import type { ResultLine } from './log-lines.ts';
+import { readTransaction } from './packets.ts';
 
 interface Request {
   readonly id: number;
   readonly kind: string;
   readonly value: string | undefined;
   readonly coordinator: number;
-  readonly tick: number;
+  /** The transactions of the packets that the coordinator sent when it got the request, and who has taken those. */
+  readonly sentTransactions: Set<string>;
+  readonly receivers: Set<number>;
+  /** Those of its lines. */
   readonly transactions: Set<string>;
   /** Whether each replica that has logged a line has succeeded. */
   readonly votes: Map<number, boolean>;
   isAnswered: boolean;
 }
 
-const RESULT_LINE =
-  /^(?<role>server|coordinator): (?<kind>\w+) (?<result>success|fail) at time \d+, transID=(?<transaction>-?\d+), key=(?<key>.*?)(?:, value=(?<value>.*))?$/s;
-/** For so long, a line with an unknown transaction ID can still belong to an open request. */
-const MATCH_TICKS = 30;
 const [QUORUM, REPLICAS] = [2, 3];
-
-type ResultLine = Readonly<
-  Partial<Record<'role' | 'kind' | 'result' | 'transaction' | 'key' | 'value', string>>
->;
 
 export function getWrittenValue(operation: Operation): string | undefined {
   return operation.kind === 'create' || operation.kind === 'update' ? operation.value : undefined;
@@ -34,19 +32,37 @@ export function getWrittenValue(operation: Operation): string | undefined {
 
 export class LoggedRequests {
   readonly #requestsByKey = new Map<string, Request[]>();
+  readonly #requestsByPacket = new Map<number, Request>();
+  /** The request that its coordinator is just getting. */
+  #current: Request | undefined;
 
-  add(coordinator: StoreContext, id: number, operation: Operation): void {
-    const requests = this.#requestsByKey.getOrInsertComputed(operation.key, () => []);
-    requests.push({
+  /** @param handle lets the coordinator handle the request */
+  add(coordinator: number, id: number, operation: Operation, handle: () => void): void {
+    this.#current = {
       id,
       kind: operation.kind,
       value: getWrittenValue(operation),
-      coordinator: coordinator.id,
-      tick: coordinator.now(),
+      coordinator,
+      sentTransactions: new Set(),
+      receivers: new Set(),
       transactions: new Set(),
       votes: new Map(),
       isAnswered: false,
-    });
+    };
+    this.#requestsByKey.getOrInsertComputed(operation.key, () => []).push(this.#current);
+    handle();
+    this.#current = undefined;
+  }
+
+  addSent(packet: SolutionPacket): void {
+    if (this.#current === undefined) return;
+    this.#requestsByPacket.set(packet.id, this.#current);
+    const transaction = readTransaction(packet);
+    if (transaction !== undefined) this.#current.sentTransactions.add(transaction);
+  }
+
+  addTaken(node: number, packet: number): void {
+    this.#requestsByPacket.get(packet)?.receivers.add(node);
   }
 
   /** Students store a timestamp or a role with a value. Returns the longest value of a client that `stored` contains. */
@@ -57,12 +73,11 @@ export class LoggedRequests {
     return values.sort((a, b) => b.length - a.length)[0] ?? stored;
   }
 
-  /** If the text is a result of a request, makes the call by which any other own node reports that. */
-  reportLine(node: StoreContext, text: string): void {
-    const line: ResultLine = RESULT_LINE.exec(text)?.groups ?? {};
-    const { role, result, transaction = '', key = '' } = line;
-    const request = role && this.#findRequest(node, line);
-    if (!request) return;
+  /** If the line is a result of a request, makes the call by which any other own node reports that. */
+  reportLine(node: StoreContext, line: ResultLine): void {
+    const { role, result, transaction, key } = line;
+    const request = this.#findRequest(node.id, line);
+    if (request === undefined) return;
     request.transactions.add(transaction);
     const value = request.kind === 'read' ? this.unwrap(key, line.value ?? '') : (request.value ?? null);
     if (role === 'server') {
@@ -73,31 +88,36 @@ export class LoggedRequests {
     node.reply(request.id, result === 'success' ? { kind: 'ok', value } : describeFailure(request));
   }
 
-  #findRequest(node: StoreContext, { role, kind, transaction = '', key = '', value }: ResultLine) {
+  #findRequest(node: number, line: ResultLine): Request | undefined {
     let [best, bestRank]: [Request | undefined, number] = [undefined, 0];
-    for (const request of this.#requestsByKey.get(key) ?? []) {
-      if (request.kind !== kind || (role === 'coordinator' && request.coordinator !== node.id)) continue;
-      const isOpen = !request.isAnswered && node.now() - request.tick <= MATCH_TICKS;
-      const isFirstLine = role === 'coordinator' || !request.votes.has(node.id);
-      const rank = rankRequest(request, transaction, { isOpen, isFirstLine });
-      if (rank === 0) continue;
-      const total = rank + (value !== undefined && value === request.value ? 10 : 0);
+    for (const request of this.#requestsByKey.get(line.key) ?? []) {
+      const rank = rankRequest(request, node, line);
       // Among equals, the oldest open request wins, or else the newest.
-      if (total > bestRank || (total === bestRank && !isOpen)) [best, bestRank] = [request, total];
+      if (rank > bestRank || (rank > 0 && rank === bestRank && request.isAnswered && best?.isAnswered))
+        [best, bestRank] = [request, rank];
     }
     return best;
   }
 }
 
-/** Returns 0 if the line cannot belong to the request. */
-function rankRequest(
-  { transactions }: Request,
-  transaction: string,
-  { isOpen, isFirstLine }: Record<'isOpen' | 'isFirstLine', boolean>,
-): number {
-  if (transactions.has(transaction)) return isFirstLine ? (isOpen ? 5 : 3) : 2;
-  if (!isOpen || !isFirstLine) return 0;
-  return transactions.size === 0 ? 4 : 1;
+/** Returns 0 if the line cannot belong to the request. Each piece of evidence outweighs all that follow it. */
+function rankRequest(request: Request, node: number, line: ResultLine): number {
+  const { kind, coordinator, value, sentTransactions, receivers, transactions, votes, isAnswered } = request;
+  const isOfReplica = line.role === 'server';
+  if (kind !== line.kind || (!isOfReplica && coordinator !== node)) return 0;
+  const isKnown = transactions.has(line.transaction) || sentTransactions.has(line.transaction);
+  const isFirstLine = isOfReplica ? !votes.has(node) : !isAnswered;
+  const isAsked = isOfReplica && isFirstLine && receivers.has(node);
+  if (!isKnown && (isAnswered || !isFirstLine)) return 0;
+  const evidence = [
+    line.value !== undefined && line.value === value,
+    isKnown && isFirstLine,
+    isAsked,
+    isFirstLine && transactions.size + sentTransactions.size === 0,
+    isKnown,
+    !isAnswered,
+  ];
+  return evidence.reduce((rank, holds) => 2 * rank + Number(holds), 1);
 }
 
 /** A coordinator logs a refusal and a timeout alike, so the lines of the replicas tell them apart. */

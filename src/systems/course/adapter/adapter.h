@@ -24,6 +24,8 @@ void request(int id, const std::string &kind, const std::string &key, const std:
 std::vector<long> listReplicas(int id, const std::string &key);
 // Returns the ID and the heartbeat of each entry of the node's own list.
 std::vector<long> listMembers(int id);
+// Returns the ID and the position of each entry of the node's ring.
+std::vector<long> listRing(int id);
 // Returns the number of keys, and copies the entries unless `copy` is null. A table that is not found has no keys.
 long readTable(int id, Table *copy);
 

@@ -197,6 +197,7 @@ string join(const std::vector<long> &numbers) {
 string answer(const string &question, std::istream &command) {
   if (question == "replicas") return join(listReplicas(currentNode, readHex(command)));
   if (question == "members") return join(listMembers(currentNode));
+  if (question == "ring") return join(listRing(currentNode));
   Table table;
   readTable(currentNode, &table);
   string words;
@@ -210,7 +211,7 @@ void playCommand(const char *line) {
   command >> name;
   currentNode = announcedNode = readNumber(command);
   const int now = readNumber(command);
-  isQuestion = name == "replicas" || name == "members" || name == "table";
+  isQuestion = name == "replicas" || name == "members" || name == "ring" || name == "table";
   if (isQuestion) {
     const string words = answer(name, command);
     writePrints();
@@ -247,12 +248,15 @@ bool sendPacket(Layer layer, int to, const string &bytes) {
 std::vector<string> takePackets(Layer layer) {
   std::vector<Packet> &packets = waiting[layer];
   std::vector<string> inbox;
+  string ids;
   for (size_t index = packets.size(); index-- > 0;) {
     if (packets[index].to != currentNode || !packets[index].hasArrived) continue;
     inbox.push_back(std::move(packets[index].bytes));
+    ids += " " + to_string(packets[index].id);
     std::swap(packets[index], packets.back());
     packets.pop_back();
   }
+  if (!inbox.empty()) writeLine("take " + to_string(currentNode) + ids);
   return inbox;
 }
 

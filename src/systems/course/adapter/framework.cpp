@@ -134,6 +134,20 @@ std::vector<long> listReplicas(int id, const std::string &key) {
   return ids;
 }
 
+template <class T>
+auto copyRing(T *node, std::vector<long> &rows, int)
+    -> decltype(void(toId(node->ring.begin()->getAddress()) + node->ring.begin()->getHashCode())) {
+  for (auto &entry : node->ring) rows.insert(rows.end(), {(long)toId(entry.getAddress()), (long)entry.getHashCode()});
+}
+template <class T>
+void copyRing(T *, std::vector<long> &, long) {}
+
+std::vector<long> listRing(int id) {
+  std::vector<long> rows;
+  copyRing(nodes[id].store, rows, 0);
+  return rows;
+}
+
 void logResult(Address *writer, bool isCoordinator, const char *result, int transaction, const std::string &rest) {
   sharedLog->LOG(writer, "%s: %s at time %d, transID=%d, key=%s", isCoordinator ? "coordinator" : "server", result,
                  params->globaltime, transaction, rest.c_str());
@@ -142,6 +156,7 @@ void logResult(Address *writer, bool isCoordinator, const char *result, int tran
 long readTable(int, Table *) { return 0; }
 void request(int, const std::string &, const std::string &, const std::string &) {}
 std::vector<long> listReplicas(int, const std::string &) { return {}; }
+std::vector<long> listRing(int) { return {}; }
 #endif
 
 }  // namespace orrery
