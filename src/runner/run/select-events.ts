@@ -1,6 +1,7 @@
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import type { SingleMessage } from '../../store/node/message.ts';
-import { listStoreMessages } from '../../store/simulated/split-message.ts';
+import { listStoreMessages, mentionsAnyKey } from '../../store/simulated/split-message.ts';
+import { readMessageKind } from '../explain/message-kinds.ts';
 
 /** The event filter of the `replay` command. An undefined field matches every event. */
 export interface EventFilter {
@@ -11,6 +12,8 @@ export interface EventFilter {
   /** Kinds of events, notes or messages. */
   readonly kinds: readonly string[] | undefined;
   readonly key: string | undefined;
+  /** If set, the kinds and the texts of the user's messages count too. */
+  readonly hasOwnNode?: boolean;
 }
 
 /**
@@ -27,13 +30,16 @@ export class EventSelection {
   }
 
   matches(event: TraceEvent): boolean {
-    const { from, until, node, kinds, key } = this.#filter;
+    const { from, until, node, kinds, key, hasOwnNode } = this.#filter;
     if (key !== undefined && event.kind === 'requested' && event.operation.key === key)
       this.#requestsForKey.add(event.request);
     if (event.tick < from || event.tick > until) return false;
     if (node !== undefined && !involvesNode(event, node)) return false;
-    if (kinds !== undefined && !listKinds(event).some((name) => kinds.includes(name))) return false;
+    const isOfKind = (kind: string): boolean =>
+      listKinds(event).includes(kind) || (hasOwnNode === true && readMessageKind(event) === kind);
+    if (kinds !== undefined && !kinds.some(isOfKind)) return false;
     if (key === undefined || listKeys(event).includes(key)) return true;
+    if (hasOwnNode && mentionsAnyKey([key], getUserText(event))) return true;
     return listRequestIds(event).some(
       (request) => request !== undefined && this.#requestsForKey.has(request),
     );
@@ -60,6 +66,14 @@ function listKinds(event: TraceEvent): readonly string[] {
   if (event.kind === 'noted') return [event.kind, event.note.kind];
   if (!('message' in event)) return [event.kind];
   return [event.kind, event.message.kind, ...listStoreMessages(event.message).map(({ kind }) => kind)];
+}
+
+/** Returns the text of a user's message, or of a line that a solution of the course has logged or printed. */
+function getUserText(event: TraceEvent): string {
+  if ('message' in event) return event.message.kind === 'guest' ? event.message.text : '';
+  if (event.kind !== 'noted') return '';
+  if (event.note.kind === 'logged') return event.note.line;
+  return event.note.kind === 'printed' ? event.note.text : '';
 }
 
 function listKeys(event: TraceEvent): readonly string[] {
