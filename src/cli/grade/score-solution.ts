@@ -10,6 +10,7 @@ import { toExampleName } from '../../runner/open/examples.ts';
 import { InternalError } from '../../runner/open/internal-error.ts';
 import { formatRunCommand } from '../../runner/open/run-command.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
+import { formatFactWarnings } from '../../runner/run/format-facts.ts';
 import { simulate } from '../../runner/run/simulate.ts';
 import { getPointsVerdict, type Verdict } from '../../runner/run/verdict.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
@@ -25,6 +26,8 @@ export interface RunScore {
   readonly points: PointsTable;
   /** Why it has not passed, the gravest reason first. A reason may have several lines. */
   readonly reasons: readonly string[];
+  /** What a single run would say beside its verdict. */
+  readonly warnings: readonly string[];
   /** Whether the program has crashed, exited or been stopped. */
   readonly hasError?: boolean;
   /** Whether a limit has ended the run, which would take as long under the other seeds. */
@@ -108,15 +111,15 @@ function scoreSeeds({ firstSeed, seedCount }: ScoreOptions, score: (seed: number
 
 function scoreHostedRun(scenario: Scenario, rules: Rules): RunScore {
   let log = '';
-  const violations = catchError(
-    CustomProtocolError,
-    () => simulate(scenario, { dbgLog: (chunk) => (log += chunk) }).facts?.violations ?? [],
+  const facts = catchError(CustomProtocolError, () =>
+    must(simulate(scenario, { dbgLog: (chunk) => (log += chunk) }).facts, 'the facts of an own node'),
   );
-  if (violations instanceof CustomProtocolError) {
-    const isAtLimit = violations.facts.kind === 'endless-loop';
-    return { ...scoreLog(scenario, log, rules, [violations.message]), isAtLimit };
+  if (facts instanceof CustomProtocolError) {
+    const isAtLimit = facts.facts.kind === 'endless-loop';
+    return { ...scoreLog(scenario, log, rules, [facts.message]), isAtLimit };
   }
-  const score = scoreLog(scenario, log, rules, []);
+  const score = { ...scoreLog(scenario, log, rules, []), warnings: formatFactWarnings(facts) };
+  const { violations } = facts;
   if (violations.length === 0) return score;
   const states = violations.map(({ kind, why }) => `${kind}, which costs no points: ${why}`);
   return { ...score, verdict: 'broken', reasons: [...score.reasons, ...states] };
@@ -191,9 +194,10 @@ function scoreLog(
   const grader = new LogGrader(must(grading, 'a grading'), rules);
   grader.feed(log);
   const points = grader.end();
-  if (errors.length > 0) return { seed, points, verdict: 'broken', reasons: errors, hasError: true };
+  if (errors.length > 0)
+    return { seed, points, verdict: 'broken', reasons: errors, warnings: [], hasError: true };
   const reasons = points.rows
     .filter((row) => isMissed(row) || points.gradable === 0)
     .map(({ earned, points, claim, seen }) => `${earned}/${points} ${claim}: ${seen}`);
-  return { seed, points, verdict: getPointsVerdict(points), reasons };
+  return { seed, points, verdict: getPointsVerdict(points), reasons, warnings: [] };
 }
