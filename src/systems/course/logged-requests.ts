@@ -92,12 +92,16 @@ export class LoggedRequests {
     let [best, bestRank]: [Request | undefined, number] = [undefined, 0];
     for (const request of this.#requestsByKey.get(line.key) ?? []) {
       const rank = rankRequest(request, node, line);
-      // Among equals, the oldest open request wins, or else the newest.
-      if (rank > bestRank || (rank > 0 && rank === bestRank && request.isAnswered && best?.isAnswered))
+      // Among equals, the oldest request that awaits such a line wins, or else the newest.
+      if (rank > bestRank || (best && rank === bestRank && !awaitsLine(best, node, line)))
         [best, bestRank] = [request, rank];
     }
     return best;
   }
+}
+
+function awaitsLine({ isAnswered, votes }: Request, node: number, { role }: ResultLine): boolean {
+  return !isAnswered && (role === 'coordinator' || !votes.has(node));
 }
 
 /** Returns 0 if the line cannot belong to the request. Each piece of evidence outweighs all that follow it. */
@@ -108,7 +112,7 @@ function rankRequest(request: Request, node: number, line: ResultLine): number {
   const isKnown = transactions.has(line.transaction) || sentTransactions.has(line.transaction);
   const isFirstLine = isOfReplica ? !votes.has(node) : !isAnswered;
   const isAsked = isOfReplica && isFirstLine && receivers.has(node);
-  if (!isKnown && (isAnswered || !isFirstLine)) return 0;
+  if (!isKnown && !isAsked && !awaitsLine(request, node, line)) return 0;
   const evidence = [
     line.value !== undefined && line.value === value,
     isKnown && isFirstLine,
