@@ -1,5 +1,6 @@
 /** The steps that only a solution of the course adds to the story of a key. They name the functions of its framework. */
 
+import { must } from '../../../base/lib/assert.ts';
 import { joinWithAnd } from '../../../base/lib/words.ts';
 import { nodeId } from '../../../base/model/ids.ts';
 import type { SolutionPacket } from '../../../sim/scenario/process-program.ts';
@@ -34,34 +35,39 @@ export function draftSolutionLines(
   ];
 }
 
+function readPacket(event: TraceEvent): SolutionPacket | undefined {
+  return event.kind === 'sent' && event.message.kind === 'guest' ? JSON.parse(event.message.text) : undefined;
+}
+
 /** Some solutions send all their keys in each tick, so a message is told once between two requests or removals. */
 function draftMessageLines(events: readonly TraceEvent[], key: string): readonly LineDraft[] {
   const told = new Map<number, Set<string>>();
   const sends = events.flatMap((event, eventIndex) => {
     if (event.kind === 'requested' && event.operation.key === key) told.clear();
     if (event.kind === 'noted' && event.note.kind === 'member-removed') told.delete(event.node);
-    if (event.kind !== 'sent' || event.message.kind !== 'guest' || !event.message.text.includes(key))
-      return [];
-    const { kind, text, key: named } = JSON.parse(event.message.text) as SolutionPacket;
-    const own = told.getOrInsertComputed(event.node, () => new Set());
+    const packet = readPacket(event);
     // A replica's vote is told by its line.
-    if (named !== key || kind.endsWith('reply') || own.has(`${kind} ${event.to}`)) return [];
-    own.add(`${kind} ${event.to}`);
-    return [{ ...event, eventIndex, kind, text }];
+    if (event.kind !== 'sent' || packet?.key !== key || packet.kind.endsWith('reply')) return [];
+    const own = told.getOrInsertComputed(event.node, () => new Set());
+    if (own.has(`${packet.kind} ${event.to}`)) return [];
+    own.add(`${packet.kind} ${event.to}`);
+    return [{ ...event, eventIndex, packet }];
   });
-  return [...Map.groupBy(sends, ({ tick, node, kind }) => `${tick} ${node} ${kind}`).values()].flatMap(
-    (same) => {
-      const receivers = joinWithAnd(same.map(({ to }) => nodeName(to)));
-      return same
-        .slice(0, 1)
-        .map((first) =>
-          draftLine(first, `${nodeName(first.node)} sends ${first.kind} to ${receivers}: ${first.text}`),
-        );
-    },
-  );
+  const groups = Map.groupBy(sends, ({ tick, node, packet }) => `${tick} ${node} ${packet.kind}`);
+  return [...groups.values()].map((same) => {
+    const first = must(same[0], 'a message');
+    const receivers = joinWithAnd(same.map(({ to }) => nodeName(to)));
+    return draftLine(
+      first,
+      `${nodeName(first.node)} sends ${first.packet.kind} to ${receivers}: ${first.packet.text}`,
+    );
+  });
 }
 
-/** Tells what `findNodes` returns on the nodes that hold the key or get a request for it, whenever that changes. */
+/**
+ * Tells what `findNodes` returns on the nodes that hold the key or get a request for it, whenever that changes. A holder
+ * that then sends nothing may not have run its repair, whereas one that sends other keys has left this one out.
+ */
 function draftReplicaLines(
   events: readonly TraceEvent[],
   key: string,
@@ -70,19 +76,64 @@ function draftReplicaLines(
   const requests = events
     .filter((event) => event.kind === 'requested')
     .filter(({ operation }) => operation.key === key);
-  const involved = new Set(
-    [...requests, ...holdings.filter(({ version }) => version !== '')].map(({ node }) => node),
-  );
-  const changes = [...Map.groupBy(holdings, ({ node }) => node).values()].flatMap((own) =>
-    own.filter(({ replicas }, index) => `${replicas}` !== `${own[index - 1]?.replicas}`),
-  );
-  const firstIndexes = new Map<number, number>();
-  for (const [index, { tick }] of events.entries()) firstIndexes.getOrInsert(tick, index);
-  return changes
-    .filter(({ node, tick }) => involved.has(node) && tick > (requests[0]?.tick ?? Infinity))
-    .map(({ tick, node, replicas = [] }) => {
-      const text = `now returns ${joinWithAnd(replicas.map((id) => `n${id}`)) || 'no node'}`;
-      const place = { tick, eventIndex: (firstIndexes.get(tick) ?? events.length) - 0.5, node: nodeId(node) };
-      return draftMergeableLine(place, text + tick, (nodes) => `on ${nodes}, findNodes ${text}`);
-    });
+  const involved = new Set([...requests, ...holdings.filter(isHeld)].map(({ node }) => node));
+  const indexesByTick = Map.groupBy(events.keys(), (index) => Number(events[index]?.tick));
+  return [...Map.groupBy(holdings, ({ node }) => node)]
+    .filter(([node]) => involved.has(node))
+    .sort(([a], [b]) => a - b)
+    .flatMap(([node, own]) =>
+      own.flatMap(({ tick, replicas = [] }, index) => {
+        const before = own[index - 1];
+        if (tick <= (requests[0]?.tick ?? Infinity) || `${replicas}` === `${before?.replicas}`) return [];
+        const indexes = indexesByTick.get(tick) ?? [events.length];
+        const place = { tick, eventIndex: Number(indexes[0]) - 0.5, node: nodeId(node) };
+        const text = `findNodes now returns ${joinWithAnd(replicas.map((id) => `n${id}`)) || 'no node'}`;
+        const sent = indexes
+          .flatMap((at) => events[at] ?? [])
+          .filter((event) => 'node' in event && event.node === node);
+        const silence = before && isHeld(before) ? describeSilence(sent, key) : undefined;
+        const formatSilence = (nodes: string, isPlural: boolean): string =>
+          `${isPlural ? 'each of ' : ''}${nodes} holds the key, and in this tick sends ${silence}`;
+        return [
+          draftMergeableLine(place, text + tick, (nodes) => `on ${nodes}, ${text}`),
+          ...(silence
+            ? [
+                draftMergeableLine(
+                  { ...place, eventIndex: place.eventIndex + 0.25 },
+                  silence + tick,
+                  formatSilence,
+                ),
+              ]
+            : []),
+        ];
+      }),
+    );
+}
+
+function isHeld({ version }: Holding): boolean {
+  return version !== '';
+}
+
+/** Returns undefined if one of the events may send the key. */
+function describeSilence(events: readonly TraceEvent[], key: string): string | undefined {
+  const packets = events
+    .flatMap((event) => readPacket(event) ?? [])
+    .filter(({ kind }) => kind !== 'membership');
+  if (packets.length === 0) return 'no message of the store at all';
+  return packets.every(({ text }) => text?.includes(key) === false) ? 'only other keys' : undefined;
+}
+
+/** Tells a slow membership protocol from a ring or a repair that does not follow it. */
+export function draftRemovalLines(events: readonly TraceEvent[]): readonly LineDraft[] {
+  const crashTicks = new Map<number, number>();
+  return events.flatMap((event, eventIndex) => {
+    if (event.kind === 'host-crashed') crashTicks.set(event.node, event.tick);
+    if (event.kind !== 'noted' || event.note.kind !== 'member-removed') return [];
+    const { member } = event.note;
+    const crashTick = crashTicks.get(member);
+    if (crashTick === undefined) return [];
+    crashTicks.delete(member);
+    const text = `MP1Node of ${nodeName(event.node)} is the first to remove ${nodeName(member)}, ${event.tick - crashTick} ticks after the crash`;
+    return draftLine({ tick: event.tick, eventIndex }, text);
+  });
 }
