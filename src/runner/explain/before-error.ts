@@ -1,9 +1,9 @@
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
+import { findMessageKinds, readMessageKind } from '../run/message-kinds.ts';
 import { runUntilFailure } from '../run/run-until-failure.ts';
 import { simulate } from '../run/simulate.ts';
 import { CausalGraph } from './causal-graph.ts';
-import { findMessageKinds, readMessageKind } from './message-kinds.ts';
 
 /**
  * Reruns a scenario that aborts with an error, and returns the last events that causally precede the error.

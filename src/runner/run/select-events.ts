@@ -1,7 +1,7 @@
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import type { SingleMessage } from '../../store/node/message.ts';
 import { listStoreMessages, mentionsAnyKey } from '../../store/simulated/split-message.ts';
-import { readMessageKind } from '../explain/message-kinds.ts';
+import { readMessageKind } from './message-kinds.ts';
 
 /** The event filter of the `replay` command. An undefined field matches every event. */
 export interface EventFilter {

@@ -1,6 +1,6 @@
 import type { TraceEvent } from '../../../sim/trace/event.ts';
 import type { AnyMessage } from '../../../sim/trace/kinds.ts';
-import { findMessageKinds, readMessageKind } from '../../explain/message-kinds.ts';
+import { findMessageKinds, readMessageKind } from '../../run/message-kinds.ts';
 import { type EventLog, getKindCode, NO_EVENT, NO_MESSAGE, OUTCOMES, OWN_CODES } from './event-log.ts';
 
 /** The number of rows that the columns start with. It doubles whenever they are full. */
