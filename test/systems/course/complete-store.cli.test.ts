@@ -119,11 +119,11 @@ test('explain tells of the operation that has lost the points', async (t) => {
   t.regex(stdout, /what happened to \w+ \(its operation at tick 275 is the first to lose points\)/);
   t.regex(
     stdout,
-    /tick 100 {2}n\d+ sends create to n8 .*tick 2\d\d {2}on .*, findNodes now returns n8, n9 and n4\n/s,
+    /tick 150 {2}n3 sends read to n8 and n6: .*tick 2\d\d {2}on .*, findNodes now returns n8, n9 and n4\n/s,
   );
   t.regex(stdout, /tick 216 {2}MP1Node of n10 is the first to remove n6, 41 ticks after the crash/);
   t.regex(stdout, /tick 266 {2}n8 holds the key, and in this tick sends no message of the store at all/);
-  t.regex(stdout, /tick 276 {2}n9 logs, at a cost of points: 9\.0\.0\.0:0 \[276\] server: update fail/);
+  t.regex(stdout, /tick 276 {2}n9 logs, at a cost of points: 9\.0\.0\.0:0 \[276\] server: read fail/);
 });
 
 test('a line finds its request however early that is, and whatever the clock shows', async (t) => {
