@@ -215,7 +215,7 @@ test('--csv prints a table in which no name becomes a formula', async (t) => {
     [
       'student,points,of,verdict,remarks',
       "'=cmd(),40,40,holds,",
-      `"Ann, ""A""",,,unreadable,not a dbg.log; allowed: lines like ' 1.0.0.0:0 [0] APP'`,
+      `"Ann, ""A""",,,unreadable,"not a dbg.log; allowed: lines like ' 1.0.0.0:0 [0] APP'"`,
       '',
     ].join('\r\n'),
   );
@@ -236,7 +236,7 @@ test('a remark on several testcases is printed once, without folders above that 
   const [, ann, ...others] = stdout.split('\r\n');
   t.regex(ann ?? '', /^ann,,,unreadable,,\d+,,"read, singlefailure: not a dbg\.log; [^;]*; update: /);
   t.deepEqual(others, [
-    `bob,,,unreadable,,,,in bob/dbg.log: ${none}`,
+    `bob,,,unreadable,,,,"in bob/dbg.log: ${none}"`,
     'cleo,,,unreadable,,0,0,"read: cleo/old/read.log and cleo/read.log: keep only one of these logs; update, singlefailure: no log"',
     'dora,0,110,missing,0,0,0,no log',
     '',

@@ -18,6 +18,11 @@ test('no text becomes a formula in a spreadsheet, and numbers stay numbers', (t)
   t.is(formatCsv([['=HYPERLINK("x","y")', -1]]), '"\'=HYPERLINK(""x"",""y"")",-1\r\n');
 });
 
+test('a semicolon or a tab begins neither a cell nor a formula', (t) => {
+  t.is(formatCsv([['a; b', 'c\td']]), '"a; b","c\td"\r\n');
+  t.is(formatCsv([['x;=4+4;', 'x\t @A1', 'x;"-1', 'x\n+1']]), `"x;'=4+4;","x\t' @A1","x;'""-1","x\n'+1"\r\n`);
+});
+
 test('a byte order mark is written only for characters that Excel would misread', (t) => {
   t.is(formatCsv([['José']]), '\uFEFFJosé\r\n');
   t.is(formatCsv([['Jose']]), 'Jose\r\n');
