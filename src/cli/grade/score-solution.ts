@@ -37,6 +37,8 @@ export interface RunScore {
 export interface SeedScores {
   readonly runs: number;
   readonly passed: number;
+  readonly passedSeeds: readonly number[];
+  /** The run that counts. With the policy `median`, the runs that are worse than it are forgiven. */
   readonly worst: RunScore;
 }
 
@@ -58,6 +60,8 @@ export interface ScoreOptions {
   readonly firstSeed: number;
   readonly seedCount: number;
   readonly rules: Rules;
+  /** Which of the seeds counts. Of two in the middle, the median is the lower one. */
+  readonly policy: 'lowest' | 'median';
   readonly onRun: (label: string) => void;
 }
 
@@ -98,14 +102,19 @@ export function isWorse(a: RunScore, b: RunScore): boolean {
   return a.verdict === 'broken' && b.verdict !== 'broken';
 }
 
-function scoreSeeds({ firstSeed, seedCount }: ScoreOptions, score: (seed: number) => RunScore): SeedScores {
+function scoreSeeds(options: ScoreOptions, score: (seed: number) => RunScore): SeedScores {
+  const { firstSeed, seedCount, policy } = options;
+  const forgivenCount = policy === 'median' ? Math.floor((seedCount - 1) / 2) : 0;
   const scores: RunScore[] = [];
-  while (scores.length < seedCount && !scores.at(-1)?.isAtLimit)
+  while (scores.length < seedCount && scores.filter(({ isAtLimit }) => isAtLimit).length <= forgivenCount)
     scores.push(score(firstSeed + scores.length));
+  const passedSeeds = scores.filter(({ verdict }) => verdict === 'holds').map(({ seed }) => seed);
+  const worstFirst = scores.toSorted((a, b) => Number(isWorse(b, a)) - Number(isWorse(a, b)));
   return {
     runs: scores.length,
-    passed: scores.filter(({ verdict }) => verdict === 'holds').length,
-    worst: scores.reduce((worst, next) => (isWorse(next, worst) ? next : worst)),
+    passed: passedSeeds.length,
+    passedSeeds,
+    worst: must(worstFirst[forgivenCount], 'the run that counts'),
   };
 }
 
