@@ -27,15 +27,22 @@ import type { TrialJob } from './workers/task-workers.ts';
 
 const EXECUTORS = { race: createLocalExecutor, explore: createExploreExecutor, grade: createGradeExecutor };
 
-/** Main function of a process spawned by a search or by `worker`: serves requests until its parent is gone. */
-export async function runSweepWorker(): Promise<never> {
+type Job = BaselineJob | SweepJob | TrialJob | { readonly search: 'shrink' };
+
+/**
+ * Main function of a process spawned by a search or by `worker`: serves requests until its parent is gone.
+ * @param solutionTasks grades solutions of the course, which is code of the command line
+ */
+export async function runSweepWorker(solutionTasks: TaskHandler): Promise<never> {
   if (process.env[MEASURE_VARIABLE] !== undefined) return printBaseline();
   if (process.send === undefined)
     throw badUsage('sweep-worker is internal; the commands sweep and worker start it');
   exitWithParent();
   // Ctrl-C and `timeout` signal the whole process group, but the parent decides when workers stop.
   process.on('SIGINT', () => {}).on('SIGTERM', () => {});
-  serveTasks(prepareJob);
+  serveTasks<Job | { readonly search: 'solutions' }>((job) =>
+    job.search === 'solutions' ? solutionTasks : prepareJob(job),
+  );
   await once(process, 'disconnect');
   process.exit(EXIT.ok);
 }
@@ -49,7 +56,7 @@ function measure(source: TestcaseText, { outFolder }: BaselineJob): Promise<Base
   return runInMacrotask(() => must(testcase.measureHere, 'a cluster')(outFolder));
 }
 
-function prepareJob(job: BaselineJob | SweepJob | TrialJob | { readonly search: 'shrink' }): TaskHandler {
+function prepareJob(job: Job): TaskHandler {
   if (job.search === 'baseline')
     return {
       run: (task: TestcaseText | SavedRunTask) =>

@@ -10,6 +10,7 @@ import { badInput } from './user-error.ts';
 const SIGNATURES = {
   'JUnit report': /^<\?xml [^>]*>\s*<testsuites\b/,
   'SARIF report': /^\{\s*"\$schema": "[^"]*\/sarif-/,
+  'result for Gradescope': /^\{\s*"(score|output|tests)"/,
   'report of Orrery':
     /^<!doctype html>\n<html lang="en">\n<head>\n.*\n<meta http-equiv="Content-Security-Policy" /,
 } as const;

@@ -1,33 +1,22 @@
 /** Formats the grades of solutions of the course, for their authors and for a gradebook. */
 import { formatCount, joinWithAnd } from '../../base/lib/words.ts';
-import { formatCsv } from '../../runner/report/csv.ts';
+import { chooseByteOrderMark, formatCsvRow } from '../../runner/report/csv.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { type Cell, createStatusCell, formatTable, INDENT_CELL } from '../../runner/report/terminal/table.ts';
-import { VERDICT_NAMES, type Verdict } from '../../runner/run/verdict.ts';
+import { VERDICT_NAMES } from '../../runner/run/verdict.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';
-import { formatReasonCell } from './grade-student.ts';
-import { isWorse, type ScoreOptions, type SeedScores, type TestcaseScore } from './score-solution.ts';
-
-/** The field names are those of `--json`. */
-export interface GradedSolution {
-  readonly folder: string;
-  /** The folders in which the sources were found. */
-  readonly code: readonly string[];
-  readonly verdict: Verdict;
-  readonly earned: number;
-  /** The names of its testcases. Those whose code does not compile have no score. */
-  readonly assigned: readonly string[];
-  readonly scores: readonly TestcaseScore[];
-  readonly errors: readonly string[];
-  readonly remarks: readonly string[];
-}
+import type { GradedSolution } from './grade-solution.ts';
+import { formatReasonCell, MAX_REASON_LENGTH } from './grade-student.ts';
+import { isWorse, type SeedScores, type TestcaseScore } from './score-solution.ts';
+import type { Scoring } from './solution-tasks.ts';
 
 export function formatSolution(
-  { folder, code, verdict, earned, scores, errors, remarks }: GradedSolution,
-  { firstSeed, seedCount, rules }: Omit<ScoreOptions, 'onRun'>,
+  solution: GradedSolution,
+  { firstSeed, seedCount, rules, policy }: Scoring,
   paint: Paint,
 ): readonly string[] {
-  const subject = sanitize(code.length > 0 ? joinWithAnd(code) : folder);
+  const { folder, copy, code, compiler, verdict, scores, errors, remarks } = solution;
+  const subject = sanitize(code.length > 0 && copy === undefined ? joinWithAnd(code) : folder);
   const seeds = `seeds ${firstSeed} to ${firstSeed + seedCount - 1}`;
   const header = ['', '', '', 'points', "on Orrery's network", 'in its own framework'].map((text) => ({
     text,
@@ -41,11 +30,18 @@ export function formatSolution(
     { text: formatSeeds(score.orrery) },
     { text: score.framework ? formatSeeds(score.framework) : 'not run' },
   ]);
-  const gradable = scores.reduce((sum, score) => sum + score.gradable, 0);
-  const total = `${VERDICT_NAMES[verdict]}: ${errors.length > 0 ? earned : `${earned}/${gradable}`} points`;
-  const paragraphs = [...errors, ...scores.flatMap(listFailures), ...remarks];
+  const total = formatTotal(solution);
+  const sources = copy === undefined ? '' : `, from the copy in ${copy}`;
+  const isCompiled = code.length > 0 && solution.earned !== undefined;
+  const paragraphs = [
+    ...errors,
+    ...scores.flatMap(listFailures),
+    ...remarks,
+    ...listWarnings(solution),
+    ...(isCompiled ? [`compiled with ${compiler}${sources}`] : []),
+  ];
   return [
-    `the solution in ${paint.strong(subject)}: ${seeds}, lowest score of each testcase${rules === 'strict' ? ', by the strict rules' : ''}`,
+    `the solution in ${paint.strong(subject)}: ${seeds}, ${policy} score of each testcase${rules === 'strict' ? ', by the strict rules' : ''}`,
     ...(rows.length > 0 ? formatTable([header, ...rows]) : []),
     ...paragraphs.flatMap((text) => ['', ...text.split('\n').map((line) => `  ${sanitize(line)}`)]),
     '',
@@ -53,12 +49,24 @@ export function formatSolution(
   ];
 }
 
+export function formatTotal({ verdict, earned, maximum }: GradedSolution): string {
+  if (earned === undefined) return 'not graded';
+  if (maximum === 0) return `${VERDICT_NAMES[verdict]}: 0 points`;
+  if (verdict === 'broken' && earned === maximum)
+    return `${earned}/${maximum} points, with a fault that costs none`;
+  return `${VERDICT_NAMES[verdict]}: ${earned}/${maximum} points`;
+}
+
+function listWarnings({ warnings }: GradedSolution): readonly string[] {
+  return warnings.map((warning) => `warning: ${warning}`);
+}
+
 function formatSeeds({ runs, passed, worst }: SeedScores): string {
   return `${`${worst.points.earned}`.padStart(2)}, passes ${passed} of ${formatCount(runs, 'seed')}`;
 }
 
 /** Returns a paragraph for each worst run that has not passed, the one that counts first. */
-function listFailures({
+export function listFailures({
   testcase,
   orrery,
   framework,
@@ -82,29 +90,46 @@ function listFailures({
   return isWorse(framework.worst, orrery.worst) ? [...native, ...hosted] : [...hosted, ...native];
 }
 
-/** Has a column for each testcase that any folder has. A cell is empty if the folder lacks that assignment. */
-export function formatSolutionsCsv(
-  solutions: readonly GradedSolution[],
+/**
+ * The rows are not known yet, so the names decide on the byte order mark.
+ * @param testcases those that any submission has
+ */
+export function formatCsvHeader(testcases: readonly string[], paths: readonly string[]): string {
+  const names = testcases.map((name) => sanitize(name));
+  const header = ['folder', ...names, 'points', 'verdict', 'reason', 'maximum', 'seeds passed', 'note'];
+  return chooseByteOrderMark([...names, ...paths].join()) + formatCsvRow(header);
+}
+
+/** The cell of a testcase is empty if the submission lacks that assignment, or could not be graded. */
+export function formatSolutionCsv(
+  solution: GradedSolution,
   testcases: readonly string[],
+  notes: readonly string[],
 ): string {
-  const names = testcases.filter((name) => solutions.some(({ assigned }) => assigned.includes(name)));
-  const rows = solutions.map(({ folder, verdict, earned, assigned, scores, errors, remarks }) => {
-    // Lost points matter more than a failure that costs none.
-    const byLoss = scores.toSorted((a, b) => b.gradable - b.earned - (a.gradable - a.earned));
-    const [reason = ''] = [...errors, ...byLoss.flatMap(listFailures)];
-    return [
-      sanitize(folder),
-      ...names.map(
-        (name) =>
-          scores.find(({ testcase }) => testcase === name)?.earned ?? (assigned.includes(name) ? 0 : ''),
-      ),
-      earned,
-      VERDICT_NAMES[verdict],
-      formatReasonCell([...remarks, reason].filter(Boolean).join('; ')),
-    ];
-  });
-  return formatCsv([
-    ['folder', ...names.map((name) => sanitize(name)), 'points', 'verdict', 'reason'],
-    ...rows,
+  const { folder, verdict, earned, maximum, seedsPassed, assigned, scores, errors, remarks } = solution;
+  const isGraded = earned !== undefined;
+  const getPoints = (name: string): number | '' =>
+    scores.find(({ testcase }) => testcase === name)?.earned ??
+    (isGraded && assigned.includes(name) ? 0 : '');
+  // Lost points matter more than a failure that costs none.
+  const byLoss = scores.toSorted((a, b) => b.gradable - b.earned - (a.gradable - a.earned));
+  const [reason = ''] = [...errors, ...byLoss.flatMap(listFailures)];
+  return formatCsvRow([
+    sanitize(folder),
+    ...testcases.map(getPoints),
+    earned ?? '',
+    VERDICT_NAMES[verdict],
+    formatTextCell([...remarks, reason]),
+    assigned.length > 0 ? maximum : '',
+    isGraded ? seedsPassed : '',
+    formatTextCell([...notes, ...listWarnings(solution)]),
   ]);
+}
+
+function formatTextCell(texts: readonly string[]): string {
+  const lines = texts.filter(Boolean).join('; ').split('\n');
+  // The last lines are commands, and half a command is of no use. The first two are a title and its reason.
+  while (lines.length > 2 && lines.join('\n').length > MAX_REASON_LENGTH) lines.pop();
+  // Without a byte order mark, Excel would misread the ellipsis.
+  return formatReasonCell(lines.join('\n')).replaceAll('…', '...');
 }

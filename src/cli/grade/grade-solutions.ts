@@ -1,29 +1,48 @@
 /** Implements `grade FOLDER…` for solutions of the course; see docs/guide/course.md. */
-import { join } from 'node:path';
-import { catchError } from '../../base/lib/attempt.ts';
-import { joinWithAnd } from '../../base/lib/words.ts';
-import { EXIT, type ExitStatus, getWorstStatus } from '../../base/os/exit-status.ts';
-import { badUsage, UserError } from '../../base/os/user-error.ts';
+import { join, resolve } from 'node:path';
+import { type ExitStatus, getWorstStatus } from '../../base/os/exit-status.ts';
+import { writeFile } from '../../base/os/make-folder.ts';
+import { checkOutputFile } from '../../base/os/output-file.ts';
+import { runInOrder } from '../../base/os/run-in-order.ts';
+import { badInput, badUsage } from '../../base/os/user-error.ts';
 import { EXAMPLES_FOLDER, relativeToCwd } from '../../runner/open/examples.ts';
 import { CLASSIC_EXTENSIONS } from '../../runner/open/parse/testcase.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
-import { listBuildWarnings } from '../../systems/course/build.ts';
+import { shareWorkers } from '../../runner/search/pool/share-workers.ts';
+import { createPool, LostWorkerError } from '../../runner/search/pool/worker-pool.ts';
+import { sanitize } from '../../sim/trace/format/name.ts';
 import { describeCompiler } from '../../systems/course/compiler.ts';
-import { findSolution, type Solution } from '../../systems/course/find-solution.ts';
-import { listMissingFrameworkFiles } from '../../systems/course/own-framework.ts';
-import { needsStore } from '../../systems/course/testcase-conf.ts';
-import { loadTestcase, loadTestcases } from '../../tester/load.ts';
+import { findConfinementObstacle } from '../../systems/course/confinement.ts';
+import { loadTestcases } from '../../tester/load.ts';
 import { err, out } from '../output.ts';
 import { choosePaint } from '../paint.ts';
 import { ProgressLine } from '../progress-line.ts';
-import { formatSolution, formatSolutionsCsv, type GradedSolution } from './format-solutions.ts';
-import { type ScoreOptions, scoreTestcase } from './score-solution.ts';
-import { warnIfUnrepeatable } from './warn-if-unrepeatable.ts';
+import { ClassReports } from './class-reports.ts';
+import { noteEqualFiles } from './equal-files.ts';
+import { formatGradescope } from './format-gradescope.ts';
+import { formatCsvHeader, formatSolution, formatSolutionCsv, formatTotal } from './format-solutions.ts';
+import {
+  createUngraded,
+  type GradedSolution,
+  getAssignment,
+  gradeSolution,
+  type Student,
+} from './grade-solution.ts';
+import { findHandout, type Handout } from './handout.ts';
+import type { Scoring, SolutionWorker } from './solution-tasks.ts';
+import { openSubmission } from './submission.ts';
 
-export interface SolutionOptions extends Omit<ScoreOptions, 'onRun'> {
-  readonly folders: readonly string[];
-  /** If empty, each folder gets the testcases of the assignments that it has. */
+export interface SolutionOptions {
+  /** Folders and zip files. Several are a class. */
+  readonly paths: readonly string[];
+  /** If empty, each submission gets the testcases of the assignments that it has. */
   readonly testcasePaths: readonly string[];
+  readonly scoring: Scoring;
+  readonly handoutPath: string | undefined;
+  readonly gradescopePath: string | undefined;
+  readonly allowsUnconfined: boolean;
+  readonly workerCount: number;
+  readonly outFolder: string;
   readonly format: 'text' | 'json' | 'csv';
   readonly color: boolean | undefined;
 }
@@ -31,80 +50,130 @@ export interface SolutionOptions extends Omit<ScoreOptions, 'onRun'> {
 const CLASSIC_NAMES = 'singlefailure multifailure msgdropsinglefailure create delete read update'.split(' ');
 
 export async function gradeSolutions(options: SolutionOptions): Promise<ExitStatus> {
-  const { folders, testcasePaths, firstSeed, seedCount, format } = options;
-  const bundled = CLASSIC_NAMES.map((name) => relativeToCwd(join(EXAMPLES_FOLDER, `${name}.conf`)));
-  // These are loaded without a solution, so that a mistake of the teacher is an error, and no student's failure.
-  const testcases = loadTestcases(testcasePaths.length > 0 ? testcasePaths : bundled, CLASSIC_EXTENSIONS);
-  const ungraded = testcases.find(({ kind }) => kind !== 'classic');
-  if (ungraded) throw badUsage(`${ungraded.file} has no points; to run it under many seeds, use sweep`);
+  const { scoring, handoutPath, gradescopePath, format } = options;
+  const testcases = loadClassicTestcases(options.testcasePaths);
+  const handout = handoutPath === undefined ? undefined : findHandout(handoutPath);
   err.line(`compiling with ${describeCompiler()}`);
+  const students = listPaths(options).map((path) => openStudent(path, handout, testcases, options));
+  const reports = students.length > 1 ? new ClassReports(options.outFolder, scoring) : undefined;
+  const notes = noteEqualFiles(students, handout);
+  const assigned = testcases.filter((testcase) => students.some((one) => one.testcases.includes(testcase)));
+  const columns = assigned.map(({ name }) => name);
   const paint = await choosePaint(options.color);
-  const graded = folders.map((folder, index) => {
-    const result = gradeSolution(folder, testcases, options);
-    err.clearProgress();
-    if (format === 'text') out.lines([...(index > 0 ? [''] : []), ...formatSolution(result, options, paint)]);
-    return result;
+  const graded: (GradedSolution & { readonly notes: readonly string[] })[] = [];
+  await gradeStudents(students, reports, options, (student, solution) => {
+    const ownNotes = notes.get(student) ?? [];
+    const isFirst = graded.push({ ...solution, notes: ownNotes }) === 1;
+    if (format === 'csv') {
+      if (isFirst) out.write(formatCsvHeader(columns, options.paths));
+      out.write(formatSolutionCsv(solution, columns, ownNotes));
+    } else if (format === 'text') {
+      const noteLines = ownNotes.map((note) => `  note: ${sanitize(note)}`);
+      out.lines([...(isFirst ? [] : ['']), ...formatSolution(solution, scoring, paint), ...noteLines]);
+    }
+    if (gradescopePath === undefined) return;
+    // Without the file, Gradescope reports a fault of the autograder, and no grade.
+    if (solution.earned === undefined)
+      throw badInput(`${gradescopePath} is not written: ${solution.errors[0]}`);
+    writeFile(gradescopePath, formatGradescope(student, solution, scoring), 'give --gradescope another path');
   });
-  if (format === 'json') out.json({ from: firstSeed, seeds: seedCount, solutions: graded });
-  const names = testcases.map(({ name }) => name);
-  if (format === 'csv') out.write(formatSolutionsCsv(graded, names));
+  if (format === 'json')
+    out.json({ from: scoring.firstSeed, seeds: scoring.seedCount, score: scoring.policy, solutions: graded });
+  if (reports !== undefined) err.line(`the students' reports are in ${reports.folder}`);
   return getWorstStatus(graded.map(({ verdict }) => verdict));
 }
 
-function gradeSolution(folder: string, all: readonly Testcase[], options: SolutionOptions): GradedSolution {
-  const errors = new Set<string>();
-  const remarks = new Set<string>();
-  const unlessBadInput = <T>(action: () => T): T | undefined => {
-    const result = catchError(UserError, action);
-    if (!(result instanceof UserError)) return result;
-    if (result.status !== EXIT.badInput) throw result;
-    errors.add(result.message);
-    return undefined;
-  };
-  const solution = unlessBadInput(() => findSolution(folder));
-  const isChosen = options.testcasePaths.length > 0;
-  const testcases = all.filter((testcase) => solution && (isChosen || findOwnCode(solution, testcase)));
-  const progress = new ProgressLine(testcases.length * options.seedCount);
-  const brokenCode = new Set<string | undefined>();
-  const scores = testcases.flatMap((plain) => {
-    const code = solution && findOwnCode(solution, plain);
-    if (brokenCode.has(code)) return [];
-    const testcase = unlessBadInput(() => loadTestcase(plain.file, { protocol: folder }));
-    if (testcase === undefined) {
-      brokenCode.add(code);
-      return [];
-    }
-    for (const warning of code === undefined ? [] : listBuildWarnings(code))
-      remarks.add(`warning: ${warning}`);
-    const obstacle = describeObstacle(code);
-    if (obstacle !== undefined) remarks.add(`${obstacle}, so only the runs on Orrery's network count`);
-    const onRun = (label: string): void => progress.step(label);
-    const score = scoreTestcase(testcase, obstacle === undefined ? code : undefined, { ...options, onRun });
-    if (['read', 'singlefailure'].includes(testcase.name) && !score.orrery.worst.isAtLimit)
-      warnIfUnrepeatable([testcase], options.firstSeed);
-    return [score];
+/** These are loaded without a solution, so that a mistake of the teacher is an error, and no student's failure. */
+function loadClassicTestcases(paths: readonly string[]): readonly Testcase[] {
+  const bundled = CLASSIC_NAMES.map((name) => relativeToCwd(join(EXAMPLES_FOLDER, `${name}.conf`)));
+  const testcases = loadTestcases(paths.length > 0 ? paths : bundled, CLASSIC_EXTENSIONS);
+  const ungraded = testcases.find(({ kind }) => kind !== 'classic');
+  if (ungraded) throw badUsage(`${ungraded.file} has no points; to run it under many seeds, use sweep`);
+  return testcases;
+}
+
+/** Returns the submissions, once the flags are known to suit their number. */
+function listPaths(options: SolutionOptions): readonly string[] {
+  const { paths, outFolder, handoutPath, gradescopePath, allowsUnconfined } = options;
+  checkOutputFile(gradescopePath, 'result for Gradescope', '--gradescope');
+  if (paths.length === 1) return paths;
+  if (gradescopePath !== undefined)
+    throw badUsage('--gradescope holds the result of one student; pass only one');
+  const obstacle = allowsUnconfined ? undefined : findConfinementObstacle();
+  if (obstacle !== undefined)
+    throw badUsage(
+      `this system cannot keep the students' code from your files and from each other: ${obstacle}; grade in a container or virtual machine without secrets, and add --unconfined`,
+    );
+  // `grade *` matches these too.
+  const ownFolders = [outFolder, handoutPath ?? outFolder].map((path) => resolve(path));
+  const skipped = paths.filter((path) => ownFolders.includes(resolve(path)));
+  err.lines(
+    skipped.map((path) => `note: ${path} is not graded, since it is the folder of --out or --framework`),
+  );
+  return paths.filter((path) => !skipped.includes(path));
+}
+
+function openStudent(
+  path: string,
+  handout: Handout | undefined,
+  testcases: readonly Testcase[],
+  { testcasePaths }: SolutionOptions,
+): Student {
+  const submission = openSubmission(path, handout);
+  const isAssigned = (testcase: Testcase): boolean =>
+    testcasePaths.length > 0 || submission[getAssignment(testcase)] !== undefined;
+  return { ...submission, testcases: submission.error === undefined ? testcases.filter(isAssigned) : [] };
+}
+
+/**
+ * Calls `onResult` in the order of the students. As many students are graded at once as there are workers, but they
+ * share all workers, so that the last student, or the only one, still uses each core.
+ */
+async function gradeStudents(
+  students: readonly Student[],
+  reports: ClassReports | undefined,
+  { scoring, workerCount }: SolutionOptions,
+  onResult: (student: Student, solution: GradedSolution) => void,
+): Promise<void> {
+  const end = new AbortController();
+  const { signal } = end;
+  const workers: readonly SolutionWorker[] = createPool(() => ({ search: 'solutions' }), {
+    size: workerCount,
+    signal,
   });
-  const verdicts = [...scores.map(({ verdict }) => verdict), ...(errors.size > 0 ? ['broken'] : [])];
-  return {
-    folder,
-    code: [solution?.membership ?? [], solution?.store ?? []].flat(),
-    verdict: (['broken', 'undecided'] as const).find((verdict) => verdicts.includes(verdict)) ?? 'holds',
-    earned: scores.reduce((sum, { earned }) => sum + earned, 0),
-    assigned: testcases.map(({ name }) => name),
-    scores,
-    errors: [...errors],
-    remarks: [...remarks],
+  const withWorker = shareWorkers(workers);
+  const countRuns = ({ testcases }: Student): number => testcases.length * scoring.seedCount;
+  let totalRuns = students.reduce((sum, student) => sum + countRuns(student), 0);
+  const progress = new ProgressLine(totalRuns);
+  let doneCount = 0;
+  const gradeAnew = (student: Student): Promise<GradedSolution> =>
+    gradeSolution(student, scoring, (task) =>
+      withWorker((worker) => worker.run(task, (label) => progress.step(sanitize(label), totalRuns))),
+    ).catch((error: unknown) => {
+      if (reports === undefined || signal.aborted || !(error instanceof LostWorkerError)) throw error;
+      return createUngraded(student, `${error.message}; repeat the command to grade this student again`);
+    });
+  const grade = async (student: Student): Promise<GradedSolution> => {
+    if (reports === undefined) return gradeAnew(student);
+    const { result, isResumed } = await reports.resume(student, () => gradeAnew(student));
+    if (isResumed) totalRuns -= countRuns(student);
+    const outcome = `${formatTotal(result)}${isResumed ? ' (graded before)' : ''}`;
+    err.clearProgress();
+    err.line(`${++doneCount} of ${students.length}  ${sanitize(student.path)}  ${outcome}`);
+    return result;
   };
-}
-
-/** Returns the folder of the assignment that the testcase belongs to. */
-function findOwnCode({ membership, store }: Solution, { build, seed }: Testcase): string | undefined {
-  return needsStore(build(seed)) ? store : membership;
-}
-
-/** Says why the solution's own framework cannot run a testcase. */
-function describeObstacle(code: string | undefined): string | undefined {
-  if (code === undefined) return 'the framework of MP2 has no membership testcases';
-  const missing = listMissingFrameworkFiles(code);
-  return missing.length === 0 ? undefined : `${code} lacks the framework's ${joinWithAnd(missing)}`;
+  try {
+    await runInOrder(students, {
+      workers: workers.map(() => grade),
+      shouldStop: () => false,
+      signal,
+      onResult: (student, solution) => {
+        err.clearProgress();
+        onResult(student, solution);
+      },
+    });
+  } finally {
+    err.clearProgress();
+    end.abort();
+  }
 }

@@ -7,11 +7,16 @@ import { hasNodeProcesses } from '../../sim/scenario/protocol-program.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 import { err } from '../output.ts';
 
-/** Plays one run twice if the nodes are processes, since nothing keeps those from the real clock and real randomness. */
 export function warnIfUnrepeatable(testcases: readonly Testcase[], seed: number): void {
+  const warning = describeUnrepeatable(testcases, seed);
+  if (warning !== undefined) err.line(`warning: ${warning}`);
+}
+
+/** Plays one run twice if the nodes are processes, since nothing keeps those from the real clock and real randomness. */
+export function describeUnrepeatable(testcases: readonly Testcase[], seed: number): string | undefined {
   // `read` has joins, crashes, timeouts and repairs, so it runs most of a node's code.
   const testcase = testcases.find(({ name }) => name === 'read') ?? testcases[0];
-  if (testcase?.protocol === undefined || !hasNodeProcesses(testcase.build(seed).protocol)) return;
+  if (testcase?.protocol === undefined || !hasNodeProcesses(testcase.build(seed).protocol)) return undefined;
   const command = formatRunCommand(testcase, seed, 'verify');
   const play = (): string | Error =>
     InternalError.guard(command, () =>
@@ -19,8 +24,6 @@ export function warnIfUnrepeatable(testcases: readonly Testcase[], seed: number)
     );
   const first = play();
   // The grade reports an error anyway, and an endless loop would cost seconds again.
-  if (first instanceof Error || play() === first) return;
-  err.line(
-    `warning: two runs of one seed differ, so this grade may not repeat; take the time and all randomness from Orrery. To find the difference: ${command}`,
-  );
+  if (first instanceof Error || play() === first) return undefined;
+  return `two runs of one seed differ, so this grade may not repeat; take the time and all randomness from Orrery. To find the difference: ${command}`;
 }

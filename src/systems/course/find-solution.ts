@@ -30,7 +30,7 @@ export function isSolution(path: string): boolean {
 export function findSolution(path: string): Solution {
   const folders = listCodeFolders(path, MAX_DEPTH);
   if (folders.length === 0)
-    throw badInput(`${path} has no MP1Node.cpp; pass the unpacked folder with the solution's sources`);
+    throw badInput(`${path} has no MP1Node.cpp; pass the folder or zip file with the solution's sources`);
   const [store, ...otherStores] = folders.filter(hasStore);
   const [membership, ...otherMemberships] = folders.filter((folder) => !hasStore(folder));
   if (otherStores.length + otherMemberships.length > 0)
@@ -42,13 +42,23 @@ export function findSolution(path: string): Solution {
   return { membership, store };
 }
 
+/** Returns the folders of a handout that have the framework. They need not have the files of the nodes. */
+export function listFrameworkFolders(path: string, depth = MAX_DEPTH): readonly string[] {
+  const below = listSubfolders(path, depth).flatMap((folder) => listFrameworkFolders(folder, depth - 1));
+  return existsSync(join(path, 'EmulNet.h')) ? [path, ...below] : below;
+}
+
 /** Below a folder with code, only the next assignment counts. All else there is a backup. */
 function listCodeFolders(path: string, depth: number): readonly string[] {
   if (NODE_FILES.includes(basename(path)) && existsSync(path)) return [dirname(path)];
   if (hasStore(path)) return [path];
-  const below = (depth > 0 ? (attempt(() => readdirSync(path)) ?? []) : [])
+  const below = listSubfolders(path, depth).flatMap((folder) => listCodeFolders(folder, depth - 1));
+  return existsSync(join(path, 'MP1Node.cpp')) ? [path, ...below.filter(hasStore)] : below;
+}
+
+function listSubfolders(path: string, depth: number): readonly string[] {
+  return (depth > 0 ? (attempt(() => readdirSync(path)) ?? []) : [])
     .filter((name) => !SKIPPED_FOLDER.test(name) && attempt(() => statSync(join(path, name)).isDirectory()))
     .sort()
-    .flatMap((name) => listCodeFolders(join(path, name), depth - 1));
-  return existsSync(join(path, 'MP1Node.cpp')) ? [path, ...below.filter(hasStore)] : below;
+    .map((name) => join(path, name));
 }

@@ -133,7 +133,7 @@ test('an impossible state fails a run and keeps its points, unless the table is 
   const { stdout } = await grade('create', 'right', 'forgets', 'hides', '--csv');
   t.regex(
     stdout,
-    /^right,3,3,passed,\r\nforgets,3,3,failed,.*node 3 reported success.*\r\nhides,3,3,passed,\r$/m,
+    /^right,3,3,passed,,3,1,.*\r\nforgets,3,3,failed,.*node 3 reported success.*\r\nhides,3,3,passed,,3,1,.*\r$/m,
   );
   t.regex((await run(['create.conf', '--protocol', 'forgets'])).stdout, /failed: 3\/3 points/);
   t.regex(
@@ -197,14 +197,14 @@ test('a class gets a row for each folder, whatever happens to the others', async
   const args = ['grade', 'singlefailure.conf', 'ann', 'bob', '=cleo', 'dan', '--seeds', '2', '--csv'];
   const { status, stdout } = await run(args, { ORRERY_EVENT_SECONDS: '1' });
   const [header, ann = '', bob = '', cleo = '', dan = ''] = stdout.replace('\uFEFF', '').split('\r\n');
-  t.is(header, 'folder,singlefailure,points,verdict,reason');
+  t.is(header, 'folder,singlefailure,points,verdict,reason,maximum,seeds passed,note');
   t.regex(ann, /^ann,0,0,failed,"?ann does not compile: Mistake\.cpp:3:\d+: error/);
   t.regex(
     bob,
     /^bob,10,10,failed,.*node 2, tick 60: .*stopped at Mistake\.cpp:3, .*more than 1 s for one tick/,
   );
   t.regex(cleo, /^'=cleo,30,30,passed,.*lacks the framework's Application\.cpp, so only the runs on Orrery/);
-  t.regex(dan, /^dan,,0,failed,dan has no MP1Node\.cpp/);
+  t.regex(dan, /^dan,,0,failed,"dan has no MP1Node\.cpp/);
   t.is(status, 1);
 });
 
