@@ -118,3 +118,18 @@ test('Gradescope gets a 0 for an empty submission, but not for a mistake of the 
   t.regex((await grade('ann', '--gradescope', 'bob/MP1Node.cpp')).stderr, /would overwrite/);
   t.false(existsSync(at('results.json')));
 });
+
+test('a class that cannot be confined needs --unconfined', async (t) => {
+  const folder = temporaryFolder(t);
+  // Like ccache, this compiler needs a file that it does not get when it is confined.
+  const CXX = join(folder, 'compiler');
+  writeFileSync(CXX, `#!/bin/sh\n: <"${folder}/settings" && exec c++ "$@"\n`, { mode: 0o755 });
+  for (const name of ['settings', 'ann.zip', 'bob.zip']) writeFileSync(join(folder, name), '');
+  const grade = (...args: readonly string[]) =>
+    follow(['grade', ...args, '--csv'], folder, { ORRERY_CACHE, CXX });
+  const refused = await grade('ann.zip', 'bob.zip');
+  t.like(refused, { status: 64, stdout: '' });
+  t.regex(refused.stderr, /does not work when confined.*add --unconfined/);
+  t.regex((await grade('ann.zip', 'bob.zip', '--unconfined')).stdout, /^bob\.zip,0,failed/m);
+  t.regex((await grade('bob.zip')).stdout, /^bob\.zip,0,failed/m);
+});
