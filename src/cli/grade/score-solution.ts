@@ -38,6 +38,8 @@ export interface SeedScores {
   readonly runs: number;
   readonly passed: number;
   readonly passedSeeds: readonly number[];
+  /** Each warning of any run, with the first seed that has it. */
+  readonly warnings: readonly string[];
   /** The run that counts. With the policy `median`, the runs that are worse than it are forgiven. */
   readonly worst: RunScore;
 }
@@ -109,11 +111,15 @@ function scoreSeeds(options: ScoreOptions, score: (seed: number) => RunScore): S
   while (scores.length < seedCount && scores.filter(({ isAtLimit }) => isAtLimit).length <= forgivenCount)
     scores.push(score(firstSeed + scores.length));
   const passedSeeds = scores.filter(({ verdict }) => verdict === 'holds').map(({ seed }) => seed);
+  const firstSeeds = new Map<string, number>();
+  for (const { seed, warnings } of scores)
+    for (const warning of warnings) firstSeeds.getOrInsert(warning, seed);
   const worstFirst = scores.toSorted((a, b) => Number(isWorse(b, a)) - Number(isWorse(a, b)));
   return {
     runs: scores.length,
     passed: passedSeeds.length,
     passedSeeds,
+    warnings: [...firstSeeds].map(([warning, seed]) => `seed ${seed}: ${warning}`),
     worst: must(worstFirst[forgivenCount], 'the run that counts'),
   };
 }

@@ -47,5 +47,6 @@ export function runSolutionTask(task: SolutionTask, onRun: (label: string) => vo
   const score = scoreTestcase(testcase, code, { ...scoring, onRun });
   const isRepeated = ['read', 'singlefailure'].includes(testcase.name) && !score.orrery.worst.isAtLimit;
   const warning = isRepeated ? describeUnrepeatable([testcase], scoring.firstSeed) : undefined;
-  return { score, warnings: warning === undefined ? [] : [warning] };
+  const warnings = score.orrery.warnings.map((text) => `${testcase.name}, ${text}`);
+  return { score, warnings: warning === undefined ? warnings : [...warnings, warning] };
 }

@@ -133,7 +133,7 @@ test('an impossible state fails a run and keeps its points, unless the table is 
   const { stdout } = await grade('create', 'right', 'forgets', 'hides', '--csv');
   t.regex(
     stdout,
-    /^right,3,3,passed,,3,1,.*\r\nforgets,3,3,failed,.*node 3 reported success.*\r\nhides,3,3,passed,,3,1,.*\r$/m,
+    /^right,3,3,passed,,3,1,.*\r\nforgets,3,3,failed,.*node 3 reported success.*\r\nhides,3,3,passed,,3,1,.*warning: create, seed 1: .* not checked.*\r$/m,
   );
   t.regex((await run(['create.conf', '--protocol', 'forgets'])).stdout, /failed: 3\/3 points/);
   t.regex(
