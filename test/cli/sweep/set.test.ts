@@ -68,3 +68,26 @@ test('too many values are refused before any run', async (t) => {
   );
   t.regex((await run('read.conf --set nodes=3,4')).stderr, /several values/);
 });
+
+test('the files of a sweep have the design and each seed, and the plot breaks where the detector changes', async (t) => {
+  const folder = temporaryFolder(t);
+  await follow('sweep singlefailure.conf --set nodes=5,10,26 --seeds 2 --workers 1'.split(' '), folder);
+  const read = (name) => readFileSync(join(folder, 'out/sweep/singlefailure', name), 'utf8');
+  t.regex(read('facts.csv'), /design\.detector.*\r\n(.*,heartbeat,.*\r\n){2}.*,waves,/);
+  t.regex(
+    read('seeds.csv'),
+    /^file,nodes,seed,verdict,.*\r\n(.*,(5|10|26),[12],passed,.*,classic,.*\r\n){6}$/,
+  );
+  t.like(JSON.parse(read('summary.json')).testcases[2], {
+    design: { detector: 'waves' },
+    seedFacts: undefined,
+  });
+  t.regex(read('facts.svg'), /class="line" d="M[\d ]+L[\d ]+M[\d ]+"/);
+  t.regex(read('facts.svg'), /breaks at nodes=26, where the detector becomes waves/);
+});
+
+test('a run points from --seeds to sweep, and from --nodes to --set', async (t) => {
+  const run = (flag) => follow(['read.conf', flag, '3'], temporaryFolder(t));
+  t.regex((await run('--seeds')).stderr, /sweep FILE --seeds N/);
+  t.regex((await run('--nodes')).stderr, /--set nodes=VALUE/);
+});

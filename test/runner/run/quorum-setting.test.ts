@@ -8,6 +8,7 @@ import { buildScenario } from '../../../src/sim/scenario/build.ts';
 import { toFileFields } from '../../../src/sim/scenario/format/scenario.ts';
 import type { RareEvent } from '../../../src/sim/trace/event.ts';
 import { resolveSettings } from '../../../src/store/node/profiles.ts';
+import { listRemarks } from '../../../src/store/simulated/idle-settings.ts';
 
 /** A put at n1 after the given hosts have crashed. */
 function build(settings: string, crashed = 'n3', nodes = 3) {
@@ -36,23 +37,23 @@ test('with an agreed ring, explanations name the majority that the nodes use', (
 
 test('a quorum that has no effect gets a remark, which is not written into files', (t) => {
   const scenario = build('quorum: 3');
-  t.regex(scenario.remarks.join(), /^quorum: 3 has no effect.*agreedRing: off/);
+  t.regex(listRemarks(scenario).join(), /^quorum: 3 has no effect.*agreedRing: off/);
   t.is(toFileFields(scenario, 'exact')['remarks'], undefined);
   t.like(judgeQuorums(scenario), { verdict: 'holds', seen: '1 success' });
-  t.deepEqual(build('quorum: 2').remarks, []);
+  t.deepEqual(listRemarks(build('quorum: 2')), []);
 });
 
 test('every profile has the remark exactly if it ignores the quorum', (t) => {
   for (const profile of ['classic', 'drill', 'lan']) {
     const text = `title: a\nprofile: ${profile}\nsettings: { quorum: 1 }`;
     const scenario = buildScenario(parseScenario(text, 'a.yaml'), 1);
-    t.is(scenario.remarks.length > 0, resolveSettings(scenario).quorum !== 1, profile);
+    t.is(listRemarks(scenario).length > 0, resolveSettings(scenario).quorum !== 1, profile);
   }
 });
 
 test('without an agreed ring, the nodes and the explanations use the quorum of the file', (t) => {
   const scenario = build('quorum: 1, agreedRing: off', 'n2, n3');
-  t.deepEqual(scenario.remarks, []);
+  t.deepEqual(listRemarks(scenario), []);
   t.regex(describeQuorum(scenario), /R = W = 1 /);
   t.like(judgeQuorums(scenario), { verdict: 'holds', seen: '1 success' });
 });
@@ -73,7 +74,7 @@ test('readQuorum and writeQuorum each replace the quorum, for the nodes and the 
   t.regex(describeQuorum(scenario), /R = 3, W = 1 \(R \+ W > N/);
   t.like(judgeQuorums(scenario), { verdict: 'holds', seen: '1 success' });
   t.like(judgeQuorums(build('readQuorum: 1, writeQuorum: 3, agreedRing: off')), { verdict: 'undecided' });
-  t.regex(build('writeQuorum: 1').remarks.join(), /^writeQuorum: 1 has no effect.*agreedRing: off/);
+  t.regex(listRemarks(build('writeQuorum: 1')).join(), /^writeQuorum: 1 has no effect.*agreedRing: off/);
   t.regex(describeQuorum(build('writeQuorum: 1')), /R = W = 2 /);
   t.throws(() => build('readQuorum: 4'), { message: /a quorum of 4 among 3 replicas/ });
 });

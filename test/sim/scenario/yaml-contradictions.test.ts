@@ -13,14 +13,14 @@ const HOSTS: readonly Row[] = [
   [
     'a host that does not exist',
     fault('{ at: 400, crash: n6 }'),
-    `5:23: crash cannot be “n6”; allowed: ${HOST}`,
+    `5:23: crash cannot be “n6” (for that host, write cluster: { nodes: 6 }); allowed: ${HOST}`,
   ],
   ['host zero', fault('{ at: 400, crash: n0 }'), `5:23: crash cannot be “n0”; allowed: ${HOST}`],
-  ['a host by number', fault('{ at: 400, crash: 2 }'), `5:23: crash cannot be 2; allowed: ${HOST}`],
+  ['host zero by number', fault('{ at: 400, crash: 0 }'), `5:23: crash cannot be 0; allowed: ${HOST}`],
   [
     'a host of a list that does not exist',
     fault('{ at: 400, crash: [n1, n9] }'),
-    `5:28: item 2 of crash cannot be “n9”; allowed: ${HOST}`,
+    `5:28: item 2 of crash cannot be “n9” (for that host, write cluster: { nodes: 9 }); allowed: ${HOST}`,
   ],
   [
     'a host twice',
@@ -55,7 +55,7 @@ const HOSTS: readonly Row[] = [
   [
     'a host of a swarm that may not exist',
     'title: a\nswarm: { nodes: { min: 4, max: 9 } }\nfaults:\n  - { at: 400, crash: n5 }\n',
-    '4:23: crash cannot be “n5”; allowed: a host, n1 to n4',
+    '4:23: crash cannot be “n5” (for that host, write cluster: { nodes: 5 }); allowed: a host, n1 to n4',
   ],
   [
     'no replicas',
@@ -65,12 +65,12 @@ const HOSTS: readonly Row[] = [
   [
     'a swap with a host that does not exist',
     fault('{ at: 400, restart: n1, disk: { swapped: n7 } }'),
-    `5:46: swapped cannot be “n7”; allowed: ${HOST}`,
+    `5:46: swapped cannot be “n7” (for that host, write cluster: { nodes: 7 }); allowed: ${HOST}`,
   ],
   [
     'an introducer that does not exist',
     'title: a\ncluster: { nodes: 2, introducers: [n3] }\n',
-    '2:36: item 1 of introducers cannot be “n3”; allowed: a host, n1 to n2',
+    '2:36: item 1 of introducers cannot be “n3” (for that host, write cluster: { nodes: 3 }); allowed: a host, n1 to n2',
   ],
 ];
 
