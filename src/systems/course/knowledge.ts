@@ -7,7 +7,7 @@
  * tells the members that the sender can know by the end of the tick in which it arrives.
  */
 import { type StateFinding, UNTOLD_KNOWLEDGE } from '../../sim/scenario/own-node.ts';
-import { readMemberLine, readResultLine, readWriter } from './log-lines.ts';
+import { readClaims, readWriter } from './log-lines.ts';
 
 const INTRODUCER = 1;
 const MAX_QUOTED_LENGTH = 200;
@@ -63,9 +63,11 @@ export class Knowledge {
         kind: "a node logs under another node's address",
         why: `${logs}; pass the node's own address, &memberNode->addr, to the log`,
       };
-    const { member = node } = readMemberLine(line) ?? {};
-    const { key } = readResultLine(line) ?? {};
-    return key === undefined ? this.#checkMember(node, member, logs) : this.#checkKey(node, key, logs);
+    const { members, key, isAcknowledged } = readClaims(line);
+    if (key === undefined) return members.map((id) => this.#checkMember(node, id, logs)).find(Boolean);
+    return (
+      this.#checkKey(node, key, logs) ?? (isAcknowledged ? this.#checkQuorum(node, key, logs) : undefined)
+    );
   }
 
   canKnowAllMembers(node: number): boolean {
@@ -97,6 +99,15 @@ export class Knowledge {
     const bit = this.#keyBits.get(key);
     if (bit === undefined || (this.#keys[node] ?? 0n) & bit) return undefined;
     const why = `${deed}, but no chain of messages has led to it from a node that got a request for this key`;
+    return { kind: UNTOLD_KNOWLEDGE, key, why };
+  }
+
+  #checkQuorum(coordinator: number, key: string, deed: string): StateFinding | undefined {
+    const bit = this.#keyBits.get(key);
+    const isShared = (keys: Bits, node: number): boolean =>
+      node !== coordinator && (keys & (bit ?? 0n)) !== 0n;
+    if (bit === undefined || this.#nodeCount === 1 || this.#keys.some(isShared)) return undefined;
+    const why = `${deed}, but no message has taken this key to another node yet, so no quorum can have replied`;
     return { kind: UNTOLD_KNOWLEDGE, key, why };
   }
 

@@ -30,3 +30,22 @@ export function readMemberLine(
 export function readResultLine(line: string): ResultLine | undefined {
   return RESULT_LINE.exec(line)?.groups as ResultLine | undefined;
 }
+
+/** What a line says that its node knows. */
+export interface Claims {
+  readonly members: readonly number[];
+  readonly key: string | undefined;
+  /** Whether a coordinator reports a success. */
+  readonly isAcknowledged: boolean;
+}
+
+/** Reads as loosely as the course's scripts, so that no line earns points without being checked. */
+export function readClaims(line: string): Claims {
+  const addresses = /joined|removed/.test(line) ? [...line.matchAll(/(?<![\d.])(\d{1,5})\.0\.0\.0:/g)] : [];
+  const [, result] = /(?:create|read|update|delete) (success|fail)/i.exec(line) ?? [];
+  return {
+    members: addresses.map(([, id]) => Number(id)),
+    key: result && /key=(.*?)(?:, value=|$)/s.exec(line)?.[1],
+    isAcknowledged: result?.toLowerCase() === 'success' && line.includes('coordinator'),
+  };
+}

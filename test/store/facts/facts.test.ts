@@ -46,7 +46,8 @@ test('a crash that nobody notices is counted, unless the node is soon back', (t)
   t.like(run('{ at: 30, crash: n8 }', 'removeAfterTicks: 500'), {
     keys: '0 of 1 have three current replicas; 1 has fewer',
     members: 'one ring of 10, with 9 nodes running; no live node was removed',
-    repair: 'the crash was NOT noticed by all nodes, and copies of 1 key were NOT restored',
+    repair:
+      'the crash was NOT noticed by all nodes, and copies of 1 key are still missing, since a repair waits 500 ticks (removeAfterTicks)',
   });
   t.like(run('{ at: 30, crash: n8 }, { at: 33, restart: n8 }').figures, {
     crashes: 1,

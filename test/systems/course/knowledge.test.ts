@@ -46,3 +46,14 @@ test('an address, a member or a key that does not exist is left to other checks'
     t.is(play().checkLine(3, line), undefined, line);
   t.truthy(play().checkLine(3, '3.0.0.0:0 [1] server: read fail at time 1, transID=0, key=k'));
 });
+
+test('a line that earns points is checked in any wording', (t) => {
+  for (const line of ['3.0.0.0:0 [1] Node 4.0.0.0:0 joined', '3.0.0.0:0 [1] Create Success key=k'])
+    t.truthy(play().checkLine(3, line), line);
+});
+
+test('a coordinator cannot know of a success before its key has reached another node', (t) => {
+  const line = '2.0.0.0:0 [1] coordinator: create success at time 1, transID=0, key=k, value=v';
+  t.regex(play().checkLine(2, line).why, /no quorum can have replied/);
+  t.is(play([2, 3]).checkLine(2, line), undefined);
+});
