@@ -1,7 +1,7 @@
 import { formatCount } from '../../base/lib/words.ts';
 import type { Key, NodeId } from '../../base/model/ids.ts';
 import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
-import { broken, holds, vacuous } from '../../check/verdict.ts';
+import { broken, holds, undecided, vacuous } from '../../check/verdict.ts';
 import { type FinalCopy, findCopiesByKey, toFinalStateEvent } from './final-copies.ts';
 import { PurgedTombstones } from './purged-tombstones.ts';
 import { checkRingAgreement } from './ring-agreement.ts';
@@ -15,17 +15,19 @@ import { compareVersions, formatVersion } from './writes.ts';
  */
 export function checkConvergence(trace: StoreTrace): Judgement {
   const liveNodes = new Set(trace.finalStates.map(({ node }) => node));
-  return checkEachFinalKey(trace, (key, copies, tombstones) => {
+  let keptCopy: TraceWitness | undefined;
+  const judgement = checkEachFinalKey(trace, (key, copies, tombstones) => {
     // Each copy lists the nodes that its holder takes for the key's replicas.
     const replicas = copies.flatMap(({ record }) => record.replicas);
     const liveReplicas = replicas.filter((node) => liveNodes.has(node));
-    return (
-      // A former replica keeps its copy until all new ones have confirmed theirs.
-      (liveReplicas.length === replicas.length ? findSurplusCopy(key, copies) : undefined) ??
-      findMissingCopy(key, copies, liveReplicas, tombstones) ??
-      findDifferingCopies(key, copies)
-    );
+    const surplus = findSurplusCopy(key, copies);
+    // A former replica keeps its copy until all new ones have confirmed theirs.
+    if (surplus !== undefined && liveReplicas.length === replicas.length) return surplus;
+    keptCopy ??= surplus;
+    return findMissingCopy(key, copies, liveReplicas, tombstones) ?? findDifferingCopies(key, copies);
   });
+  if (judgement.verdict.kind !== 'holds' || keptCopy === undefined) return judgement;
+  return { ...judgement, verdict: undecided(`${keptCopy.why}, which it may while one of those is down`) };
 }
 
 /** Checks that the live nodes agree on the ring at the end, and then their copies of each key. */

@@ -2,6 +2,7 @@ import type { Key, NodeId } from '../../base/model/ids.ts';
 import { FaultTimeline } from '../../check/trace/fault-timeline.ts';
 import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
 import { undecided } from '../../check/verdict.ts';
+import { readFaultChange } from '../../sim/trace/fault-periods.ts';
 import {
   checkEachFinalKey,
   createCopyWitness,
@@ -19,7 +20,11 @@ export interface ReplicaOptions {
   /** Must not use the node's ring, whose result it checks. */
   readonly createPreferenceLists: CreatePreferenceLists;
   /** Says why crashed nodes may still be in the ring, given how long each has been down. By default they may not. */
-  readonly explainRepairDelay?: (ringSize: number, downTicks: readonly number[]) => string | undefined;
+  readonly explainRepairDelay?: (
+    ringSize: number,
+    downTicks: readonly number[],
+    calmTicks: number,
+  ) => string | undefined;
 }
 
 /**
@@ -37,7 +42,9 @@ export function checkExactReplicas(
   const expectedCount = Math.min(replicas, members.length);
   const getReplicas = createPreferenceLists(members);
   const downTicks = listDownTicks(trace, members);
-  const delay = explainRepairDelay?.(members.length, [...downTicks.values()]);
+  const lastFault = trace.faultAndMemberEvents.findLast(({ event }) => readFaultChange(event) !== undefined);
+  const calmTicks = trace.lastTick - (lastFault?.event.tick ?? 0);
+  const delay = explainRepairDelay?.(members.length, [...downTicks.values()], calmTicks);
   let isRepairAwaited = false;
   const judgement = checkEachFinalKey(trace, (key, copies, tombstones) => {
     // `findWrongReplicaList` makes sure that the copies agree on the replicas, so the first list stands for all.

@@ -58,7 +58,9 @@ export class BuiltInObserver extends StoreObserver<StoreNode, StoredRecord> {
       const crashTick = this.members.findCrashTick(member as NodeId);
       return crashTick === undefined ? [] : [world.now - crashTick];
     });
-    return explainRepairDelay(scenario, members.length, downTicks);
+    const changeTicks = this.listFaults().map(({ from, to = from }) => to.tick);
+    const calmTicks = world.now - changeTicks.reduce((last, tick) => Math.max(last, tick), 0);
+    return explainRepairDelay(scenario, members.length, downTicks, calmTicks);
   }
 
   /** A node that has left the ring is no longer a part of the store. */

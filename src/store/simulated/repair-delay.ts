@@ -7,11 +7,13 @@ import { getRemovalDeadlineTicks } from './detector-limits.ts';
 /**
  * Says why a correct store may still have its crashed nodes in the ring, or returns undefined if it may not.
  * @param downTicks for each crashed node in the ring, how long it has been down
+ * @param calmTicks the time since any fault began or ended, after which a new ring leader may have started its own wait
  */
 export function explainRepairDelay(
   scenario: Scenario,
   ringSize: number,
   downTicks: readonly number[],
+  calmTicks: number,
 ): string | undefined {
   if (downTicks.length === 0) return undefined;
   const design = resolveDesign(scenario);
@@ -26,5 +28,6 @@ export function explainRepairDelay(
   const handoverTicks = (replicas + 1) * resolveSettings(scenario).stabilizeStaggerTicks;
   const deadlineTicks =
     getRemovalDeadlineTicks(scenario) + (ring === 'agreed' ? repairAfterTicks + handoverTicks : 0);
-  return Math.max(...downTicks) < deadlineTicks ? formatRepairWait(design) : undefined;
+  const waitedTicks = ring === 'agreed' ? calmTicks : Math.max(...downTicks);
+  return waitedTicks < deadlineTicks ? formatRepairWait(design) : undefined;
 }

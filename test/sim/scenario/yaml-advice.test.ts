@@ -8,6 +8,8 @@ for (const [text, advice] of [
   ['title: t\ncluster: { removeAfterTicks: 6 }', 'allowed: settings: { removeAfterTicks: … }'],
   ['title: t\nnetwork: { end: 600 }', 'allowed: end: … at the top level'],
   [`${BASE}network: { latency: 1..10 }`, 'write { min: 1, max: 10 }'],
+  ['title: t\nduration: 600', 'allowed: end: TICK'],
+  [fault('{ at: 50, write: k }'), 'operation: { put: k, value: v }'],
   [fault('{ at: 50, join: n6 }'), 'write cluster: { nodes: 6 }'],
   [fault('{ at: 50, crash: PRIMARY }'), 'write { replicas-of: k, ranks: PRIMARY }'],
 ])

@@ -83,6 +83,23 @@ test('a run that ends before its repair is undecided, and names the setting', (t
   t.is(findRow(build(`${CRASH}\nsettings: { evictAfterTicks: 100 }`), 'exact-replicas').verdict, 'holds');
 });
 
+test('the wait for a repair starts anew when the ring leader restarts', (t) => {
+  const scenario = build(`settings: { evictAfterTicks: 2000 }
+workload: { keys: 10, operations: 30 }
+faults: [{ at: 600, crash: n5 }, { at: 2000, crash: [n1, n2, n3, n4], until: 2050 }]
+end: 3900
+expect: { exact-replicas: holds }`);
+  t.is(findRow(scenario, 'exact-replicas').verdict, 'undecided');
+});
+
+test('what a swarm draws is not stated', (t) => {
+  const text = 'title: t\nswarm: true';
+  t.deepEqual(
+    listIdleSettings(prepareVariedTestcase({ file: 't.yaml', text, set: { detector: 'swim' } }).build(1)),
+    [],
+  );
+});
+
 test('a repair that is overdue fails', (t) => {
   // The leader of the ring hardly ever looks for absent owners.
   const settings = 'settings: { evictAfterTicks: 100, ringIntervalTicks: 100000 }';

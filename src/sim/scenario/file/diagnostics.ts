@@ -54,8 +54,7 @@ function findUnknownKeys(
   return [...keys]
     .filter((key) => !allowedKeys.includes(key))
     .map((key) => {
-      // A name within a fault or a service may be that of a section's field by chance.
-      const forms = path.length <= 1 ? listForms(key, fileSchema) : [];
+      const forms = listForms(key, path, fileSchema);
       const similarKey = findSimilarName(key, allowedKeys);
       const hint = similarKey === undefined ? '' : ` (did you mean ${similarKey}?)`;
       return {
@@ -68,8 +67,20 @@ function findUnknownKeys(
     });
 }
 
+/** What newcomers write at the top level, and what they mean. */
+const GUESSED_NAMES = new Map([
+  ['name', 'title: …'],
+  ['duration', 'end: TICK'],
+  ['events', 'faults: [{ at: 400, crash: n2 }]'],
+  ['steps', 'faults: [{ at: 400, crash: n2 }]'],
+]);
+
 /** Returns the ways to write a field whose name is right, but stands in the wrong section, or has dots as in `cluster.nodes`. */
-function listForms(key: string, fileSchema: Schema): readonly string[] {
+function listForms(key: string, path: Path, fileSchema: Schema): readonly string[] {
+  // A name within a fault or a service may be that of a section's field by chance.
+  if (path.length > 1) return [];
+  const guess = GUESSED_NAMES.get(key);
+  if (guess !== undefined && path.length === 0) return [guess];
   const name = key.split('.').at(-1);
   const listFields = (outline: Outline): readonly OutlineField[] => {
     if (outline.kind === 'union') return outline.options.flatMap(listFields);

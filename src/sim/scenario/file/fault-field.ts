@@ -88,11 +88,16 @@ export function createEntryField(hostCount: number, hostNames?: readonly string[
   );
 }
 
+const REQUEST_VERBS = ['create', 'read', 'update', 'delete', 'put', 'get', 'write'];
+const REQUEST_FORMS = '{ at: 400, operation: { put: k, value: v } } or { at: 500, operation: { read: k } }';
+
 /** Returns a schema that always fails, suggesting a fault name if the entry seems to contain a typo. */
 function rejectMissingFault(namesInEntry: readonly string[], knownFaults: readonly string[]): Schema {
   const unknownName = namesInEntry.find((name) => !COMMON_FIELD_NAMES.includes(name));
   return withCheck(v.unknown(), (_, reportError) => {
     if (unknownName === undefined) return reportError([], 'no fault is named', knownFaults.join(', '));
+    if (REQUEST_VERBS.includes(unknownName))
+      return reportError([unknownName], `${unknownName} is no fault`, REQUEST_FORMS, 'key');
     const similarName = findSimilarName(unknownName, knownFaults);
     const hint = similarName === undefined ? '' : ` (did you mean ${similarName}?)`;
     reportError([unknownName], `unknown fault ${unknownName}${hint}`, knownFaults.join(', '), 'key');
