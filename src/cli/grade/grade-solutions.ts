@@ -148,7 +148,11 @@ async function gradeStudents(
   let doneCount = 0;
   const gradeAnew = (student: Student): Promise<GradedSolution> =>
     gradeSolution(student, scoring, (task) =>
-      withWorker((worker) => worker.run(task, (label) => progress.step(sanitize(label), totalRuns))),
+      withWorker((worker) =>
+        worker.run({ ...task, mustConfine: findConfinementObstacle() === undefined }, (label) =>
+          progress.step(sanitize(label), totalRuns),
+        ),
+      ),
     ).catch((error: unknown) => {
       if (reports === undefined || signal.aborted || !(error instanceof LostWorkerError)) throw error;
       return createUngraded(student, `${error.message}; repeat the command to grade this student again`);

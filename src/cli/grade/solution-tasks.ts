@@ -2,6 +2,7 @@
 import { UserError } from '../../base/os/user-error.ts';
 import type { Executor } from '../../runner/search/pool/serve-tasks.ts';
 import { type BuildKind, buildSolution, listBuildWarnings } from '../../systems/course/build.ts';
+import { requireConfinement } from '../../systems/course/confinement.ts';
 import { loadTestcase } from '../../tester/load.ts';
 import { type ScoreOptions, scoreTestcase, type TestcaseScore } from './score-solution.ts';
 import { catchBadInput } from './submission.ts';
@@ -25,6 +26,9 @@ interface ScoreTask {
 
 export type SolutionTask = BuildTask | ScoreTask;
 
+/** Each worker probes the system itself, and a passing failure there must not lift the confinement. */
+type WorkerTask = SolutionTask & { readonly mustConfine: boolean };
+
 export interface TaskResult {
   readonly score?: TestcaseScore;
   readonly warnings?: readonly string[];
@@ -33,9 +37,10 @@ export interface TaskResult {
 }
 
 /** Its progress is the label of each run that begins. */
-export type SolutionWorker = Executor<SolutionTask, TaskResult, string>;
+export type SolutionWorker = Executor<WorkerTask, TaskResult, string>;
 
-export function runSolutionTask(task: SolutionTask, onRun: (label: string) => void = () => {}): TaskResult {
+export function runSolutionTask(task: WorkerTask, onRun: (label: string) => void = () => {}): TaskResult {
+  if (task.mustConfine) requireConfinement();
   if (task.kind !== 'score') {
     const program = catchBadInput(() => buildSolution(task.code, task.kind));
     if (program instanceof UserError) return { error: program.message };

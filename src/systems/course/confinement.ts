@@ -73,6 +73,12 @@ export function findConfinementObstacle(): string | undefined {
   return probe.obstacle;
 }
 
+/** @throws UserError of usage if this process would run solutions unconfined */
+export function requireConfinement(): void {
+  const obstacle = findConfinementObstacle();
+  if (obstacle !== undefined) throw new ConfinementError(obstacle);
+}
+
 /** Says once on the standard error that solutions run unconfined, if they do. */
 export function warnIfUnconfined(): void {
   const obstacle = hasWarned ? undefined : findConfinementObstacle();
