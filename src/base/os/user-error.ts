@@ -40,6 +40,11 @@ export function badInput(message: string, options?: { readonly cause: unknown })
   return new UserError(EXIT.badInput, message, options);
 }
 
+/** Creates the error for work that could not be done, although its input may be right. */
+export function undecided(message: string): UserError {
+  return new UserError(EXIT.undecided, message);
+}
+
 /** Awaits code from another bundle, whose `UserError` is a different class, and rethrows that as ours. */
 export async function convertUserErrors<T>(work: () => Promise<T>): Promise<T> {
   try {

@@ -1,10 +1,10 @@
 /** Implements `grade FOLDER…` for solutions of the course; see docs/guide/course.md. */
 import { join, resolve } from 'node:path';
-import { type ExitStatus, getWorstStatus } from '../../base/os/exit-status.ts';
+import { EXIT, type ExitStatus, getWorstStatus } from '../../base/os/exit-status.ts';
 import { writeFile } from '../../base/os/make-folder.ts';
 import { checkOutputFile } from '../../base/os/output-file.ts';
 import { runInOrder } from '../../base/os/run-in-order.ts';
-import { badInput, badUsage } from '../../base/os/user-error.ts';
+import { badInput, badUsage, UserError } from '../../base/os/user-error.ts';
 import { EXAMPLES_FOLDER, relativeToCwd } from '../../runner/open/examples.ts';
 import { CLASSIC_EXTENSIONS } from '../../runner/open/parse/testcase.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
@@ -154,7 +154,11 @@ async function gradeStudents(
         ),
       ),
     ).catch((error: unknown) => {
-      if (reports === undefined || signal.aborted || !(error instanceof LostWorkerError)) throw error;
+      if (reports === undefined || signal.aborted) throw error;
+      if (error instanceof UserError && error.status !== EXIT.badUsage)
+        return createUngraded(student, error.message);
+      // An internal error ends its worker too, which prints it.
+      if (!(error instanceof LostWorkerError)) throw error;
       return createUngraded(student, `${error.message}; repeat the command to grade this student again`);
     });
   const grade = async (student: Student): Promise<GradedSolution> => {

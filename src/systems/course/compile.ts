@@ -15,9 +15,9 @@ import {
 import { join, resolve } from 'node:path';
 import { attempt } from '../../base/lib/attempt.ts';
 import { findCacheFolder } from '../../base/os/cache-folder.ts';
-import { badInput, type UserError } from '../../base/os/user-error.ts';
+import { badInput, type UserError, undecided } from '../../base/os/user-error.ts';
 import { ADAPTER_FOLDER, createDraftFolder, publish, toCachePath } from './build-cache.ts';
-import { findCompiler, formatToolError } from './compiler.ts';
+import { blameCompiler, findCompiler, formatToolError } from './compiler.ts';
 import { findConfinementObstacle, runTool, type ToolResult } from './confinement.ts';
 import { beginsWithStandardHeaders, precompileStandardHeaders } from './standard-headers.ts';
 
@@ -45,8 +45,8 @@ export function compile(folder: string, source: string, flags: readonly string[]
   using draft = createDraftFolder();
   const inDraft = (name: string): string => join(draft.path, name);
   const startMs = Date.now();
-  const { hasWorked, stderr } = runCompiler(folder, source, flags, draft.path);
-  if (!hasWorked) return rejectSolution(folder, stderr);
+  const result = runCompiler(folder, source, flags, draft.path);
+  if (!result.hasWorked) return explainFailure(folder, result);
   const rule = readFileSync(inDraft('rule'), 'utf8');
   const isSavedMeanwhile = listHeaders(rule).some((name) => {
     const savedMs = attempt(() => statSync(resolve(folder, name)).mtimeMs) ?? 0;
@@ -54,7 +54,10 @@ export function compile(folder: string, source: string, flags: readonly string[]
   });
   // It is unknown which version the compiler has read, so no later build may find this object.
   const object = isSavedMeanwhile ? toCachePath([randomUUID()], '.o') : findObject(rule);
-  writeFileSync(inDraft('returns'), [...stderr.matchAll(MISSING_RETURN)].map(([, line]) => line).join('\n'));
+  writeFileSync(
+    inDraft('returns'),
+    [...result.stderr.matchAll(MISSING_RETURN)].map(([, line]) => line).join('\n'),
+  );
   publish(inDraft('returns'), `${object}.returns`);
   publish(inDraft('object'), object);
   renameSync(inDraft('rule'), rulePath);
@@ -66,8 +69,16 @@ export function listMissingReturns(object: string): readonly string[] {
   return attempt(() => readFileSync(`${object}.returns`, 'utf8'))?.match(/.+/g) ?? [];
 }
 
-/** Creates the error for a solution that the compiler or the linker has rejected. */
-export function rejectSolution(folder: string, printed: string): UserError {
+/** Creates the error for a failure of the compiler or the linker. Only one of input is the solution's fault. */
+export function explainFailure(folder: string, { wasStopped, stderr: printed }: ToolResult): UserError {
+  if (wasStopped)
+    return undecided(
+      formatToolError(
+        `the compiler was stopped, or ran out of memory or space; try again, and if that repeats, look for endless includes or templates`,
+        printed,
+      ).trimEnd(),
+    );
+  if (folder === ADAPTER_FOLDER) return blameCompiler(printed);
   const advice = printed.includes('Permission denied')
     ? '\n  a solution may read only the files in its folder'
     : '';

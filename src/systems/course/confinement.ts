@@ -19,6 +19,8 @@ export interface Reach {
 
 export interface ToolResult {
   readonly hasWorked: boolean;
+  /** Whether a signal, a limit or a shortage has ended it, so that a failure says nothing about its input. */
+  readonly wasStopped: boolean;
   readonly stdout: string;
   readonly stderr: string;
 }
@@ -45,6 +47,9 @@ const TOOL_LIMITS = {
 };
 const TOOL_TIMEOUT_MS = 600_000;
 const MAX_TOOL_OUTPUT_BYTES = 2 ** 26;
+/** A compiler's driver exits as after any error if its child is killed, or lacks memory or space. Quoted code is indented. */
+const STOPPED_CHILD =
+  /^(?!\s).*(signal terminated program|terminated with signal|unable to execute command|failed due to signal|out of memory|memory exhausted|Cannot allocate memory|No space left on device|Disk quota exceeded|Resource temporarily unavailable|Input\/output error)/m;
 const TINY_PROGRAM = '#include <string>\nint main() { return std::string().size(); }';
 
 class ConfinementError extends UserError {
@@ -160,7 +165,12 @@ function runAs(role: Role, command: readonly string[], folder: string, reach: Re
   if (stderr === null || stderr === undefined)
     throw badUsage(`cannot start ${command[0]}: ${error?.message}`);
   checkConfined(reach.scratch);
-  return { hasWorked: status === 0, stdout, stderr };
+  return {
+    hasWorked: status === 0,
+    wasStopped: status === null || STOPPED_CHILD.test(stderr),
+    stdout,
+    stderr,
+  };
 }
 
 function formatLauncher(role: Role, { readable, scratch }: Reach): readonly string[] {

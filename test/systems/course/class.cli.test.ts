@@ -119,6 +119,14 @@ test('Gradescope gets a 0 for an empty submission, but not for a mistake of the 
   t.false(existsSync(at('results.json')));
 });
 
+test('a killed compiler is no 0, is not saved, and does not stop the class', async (t) => {
+  const mistake = '#error Killed signal terminated program cc1plus';
+  const { at, grade } = createClass(t, { ann: { mistake }, bob: {} });
+  const { stdout } = await grade('ann', 'bob', '--csv');
+  t.regex(stdout, /^ann,,,undecided,"the compiler was stopped.*\r\nbob,30,30,passed/m);
+  t.false(existsSync(at('out/reports/ann.json')));
+});
+
 test('a class that cannot be confined needs --unconfined', async (t) => {
   const folder = temporaryFolder(t);
   // Like ccache, this compiler needs a file that it does not get when it is confined.
