@@ -87,7 +87,7 @@ export function createUngraded(student: Student, reason: string): GradedSolution
 }
 
 function addUp(student: Student, findings: readonly Finding[]): GradedSolution {
-  const { path, protocol, testcases } = student;
+  const { path, protocol, testcases, replaced } = student;
   const scores = findings.flatMap(({ score }) => score ?? []);
   const errors = findings.flatMap(({ error }) => (error === undefined ? [] : nameOriginal(student, error)));
   const verdicts = [...scores.map(({ verdict }) => verdict), ...(errors.length > 0 ? ['broken'] : [])];
@@ -95,6 +95,9 @@ function addUp(student: Student, findings: readonly Finding[]): GradedSolution {
     .flatMap(({ orrery, framework }) => (framework === undefined ? [orrery] : [orrery, framework]))
     .map(({ passedSeeds }) => passedSeeds);
   const passedSeeds = first.filter((seed) => others.every((seeds) => seeds.includes(seed)));
+  const remarks = [...student.remarks, ...findings.flatMap(({ remark }) => remark ?? [])];
+  if (errors.length > 0 && replaced.length > 0)
+    remarks.push(`the handout's files replace the edited ${joinWithAnd(replaced)}`);
   return {
     folder: path,
     copy: protocol === path ? undefined : protocol,
@@ -107,7 +110,7 @@ function addUp(student: Student, findings: readonly Finding[]): GradedSolution {
     assigned: testcases.map(({ name }) => name),
     scores,
     errors: [...new Set(errors)],
-    remarks: [...new Set([...student.remarks, ...findings.flatMap(({ remark }) => remark ?? [])])],
+    remarks: [...new Set(remarks)],
     warnings: [...new Set(findings.flatMap(({ warnings = [] }) => warnings))],
   };
 }

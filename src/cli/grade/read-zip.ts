@@ -2,7 +2,7 @@
 import { posix } from 'node:path';
 import zlib, { type ZipEntry, type ZipFile } from 'node:zlib';
 import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
-import { badInput, badUsage } from '../../base/os/user-error.ts';
+import { badInput, undecided } from '../../base/os/user-error.ts';
 import type { Files } from './submission-files.ts';
 
 const MAX_MIB = 256;
@@ -11,7 +11,7 @@ const MAX_FILES = 10_000;
 const CLUTTER = /(^|\/)(__MACOSX\/|\.git\/|\._|\.DS_Store$)/;
 const LEADS_OUTSIDE = /^(\/|\.\.(\/|$)|[a-z]:)|\0/i;
 
-/** @throws UserError if the file is damaged or too large, or if a path leads out of it */
+/** @throws UserError of input if the file is damaged or too large, or if a path leads out of it */
 export function readZip(path: string): { readonly files: Files; readonly links: readonly string[] } {
   let zip: ZipFile | undefined;
   try {
@@ -24,7 +24,7 @@ export function readZip(path: string): { readonly files: Files; readonly links: 
     };
   } catch (error) {
     if (!isSystemError(error)) throw error;
-    if (error.syscall !== undefined) throw badInput(`${path}: ${describeSystemError(error)}`);
+    if (error.syscall !== undefined) throw undecided(`${path}: ${describeSystemError(error)}`);
     throw badInput(`${path} cannot be unpacked: ${error.message}; pack it again, as a plain zip file`);
   } finally {
     zip?.closeSync();
@@ -49,7 +49,7 @@ function listEntries(zip: ZipFile, path: string): readonly (readonly [string, Zi
 }
 
 function openZip(path: string): ZipFile {
-  if (zlib.ZipFile === undefined) throw badUsage(`${path}: unpack it, or update to Node 26.8 or newer`);
+  if (zlib.ZipFile === undefined) throw undecided(`${path}: unpack it, or update to Node 26.8 or newer`);
   // Node warns that this interface is experimental, which is nothing that a user could act on.
   const { emitWarning } = process;
   process.emitWarning = () => {};

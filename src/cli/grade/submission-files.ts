@@ -6,7 +6,7 @@ import { attempt } from '../../base/lib/attempt.ts';
 import { findCacheFolder } from '../../base/os/cache-folder.ts';
 import { makeFolder } from '../../base/os/make-folder.ts';
 import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
-import { badInput, badUsage } from '../../base/os/user-error.ts';
+import { badInput, badUsage, undecided } from '../../base/os/user-error.ts';
 
 /** Contents by relative path. */
 export type Files = ReadonlyMap<string, Buffer>;
@@ -24,6 +24,15 @@ export function listFiles(folder: string): readonly string[] {
     if (!entry.isDirectory()) return attempt(() => statSync(path).isFile()) ? [entry.name] : [];
     return entry.name === '.git' ? [] : listFiles(path).map((name) => join(entry.name, name));
   });
+}
+
+/** Calls `read`. A file that the system does not hand over is no fault of the student. */
+export function readSubmitted<T>(path: string, read: () => T): T {
+  try {
+    return read();
+  } catch (error) {
+    throw isSystemError(error) ? undecided(`${path}: ${describeSystemError(error)}`) : error;
+  }
 }
 
 export function hash(content: string | Buffer): string {

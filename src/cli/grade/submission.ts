@@ -1,14 +1,19 @@
 /** Opens what a student has handed in for the course: a folder, a zip file, or a folder with a zip file. */
-import { readdirSync, statSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { accessSync, constants, readdirSync, statSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { attempt, catchError } from '../../base/lib/attempt.ts';
 import { joinWithAnd } from '../../base/lib/words.ts';
 import { EXIT } from '../../base/os/exit-status.ts';
 import { badInput, UserError } from '../../base/os/user-error.ts';
-import { findSolution, isSolution, type Solution } from '../../systems/course/find-solution.ts';
+import {
+  describeMissingFramework,
+  findSolution,
+  isSolution,
+  type Solution,
+} from '../../systems/course/find-solution.ts';
 import { type Handout, layOnHandout } from './handout.ts';
 import { readZip } from './read-zip.ts';
-import { keepFiles, listFiles } from './submission-files.ts';
+import { keepFiles, readSubmitted } from './submission-files.ts';
 
 export interface Submission extends Solution {
   /** As on the command line. */
@@ -20,6 +25,8 @@ export interface Submission extends Solution {
   /** Why it cannot be graded, through no fault of the student. */
   readonly obstacle?: string;
   readonly remarks: readonly string[];
+  /** The files that the student has edited, and for which the handout's are used. */
+  readonly replaced: readonly string[];
 }
 
 const ZIP_NAME = /\.zip$/i;
@@ -32,23 +39,29 @@ export function isSubmission(path: string): boolean {
 export function openSubmission(path: string, handout: Handout | undefined): Submission {
   const remarks: string[] = [];
   let [protocol, origin] = [path, path];
-  const solution = catchBadInput(() => {
+  const replaced: string[] = [];
+  const solution = catchError(UserError, () => {
+    readSubmitted(path, () => accessSync(path, constants.R_OK));
     const zip = findZip(path);
     if (zip !== undefined) [protocol, origin] = [unpack(zip, remarks), zip];
     const own = findSolution(protocol);
     if (handout === undefined) return own;
     const laid = layOnHandout(statSync(protocol).isFile() ? dirname(protocol) : protocol, own, handout);
     remarks.push(...laid.remarks);
+    replaced.push(...laid.replaced);
     protocol = keepFiles(path, laid.files);
     return findSolution(protocol);
   });
-  const identity = { path, protocol, remarks };
+  const identity = { path, protocol, remarks, replaced };
   if (solution instanceof UserError) {
-    const error = solution.message.replaceAll(protocol, () => origin);
-    return { ...identity, membership: undefined, store: undefined, error };
+    if (solution.status === EXIT.badUsage) throw solution;
+    const message = solution.message.replaceAll(protocol, () => origin);
+    const cause = solution.status === EXIT.badInput ? { error: message } : { obstacle: message };
+    return { ...identity, membership: undefined, store: undefined, ...cause };
   }
-  if (listCode(solution).every(hasFramework)) return { ...identity, ...solution };
-  const obstacle = `${path} has the node files without the course's framework; name the handout with --framework FOLDER`;
+  const [missing] = listCode(solution).flatMap((code) => describeMissingFramework(code) ?? []);
+  if (missing === undefined) return { ...identity, ...solution };
+  const obstacle = `${path} ${missing}; to grade its node files, name the handout with --framework FOLDER`;
   return { ...identity, ...solution, obstacle };
 }
 
@@ -79,10 +92,6 @@ function unpack(zip: string, remarks: string[]): string {
   if (!isSolution(folder) && files.keys().some((name) => ZIP_NAME.test(name)))
     throw badInput(`${zip} holds other zip files, and no MP1Node.cpp; unpack it, and pass those`);
   return folder;
-}
-
-function hasFramework(code: string): boolean {
-  return listFiles(code).some((name) => ['EmulNet.h', 'Log.h', 'Params.h'].includes(basename(name)));
 }
 
 function isZip(path: string): boolean {

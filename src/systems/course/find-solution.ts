@@ -14,6 +14,7 @@ export interface Solution {
 }
 
 const NODE_FILES = ['MP1Node.cpp', 'MP2Node.cpp'];
+const FRAMEWORK_HEADERS = ['EmulNet.h', 'Log.h', 'Params.h'];
 const MAX_DEPTH = 3;
 const SKIPPED_FOLDER = /^(\.|__MACOSX$|node_modules$)/;
 
@@ -42,10 +43,16 @@ export function findSolution(path: string): Solution {
   return { membership, store };
 }
 
-/** Returns the folders of a handout that have the framework. They need not have the files of the nodes. */
-export function listFrameworkFolders(path: string, depth = MAX_DEPTH): readonly string[] {
-  const below = listSubfolders(path, depth).flatMap((folder) => listFrameworkFolders(folder, depth - 1));
-  return existsSync(join(path, 'EmulNet.h')) ? [path, ...below] : below;
+/** Returns the folders at or a little below `path` that have a file of this name. */
+export function listFoldersWith(name: string, path: string, depth = MAX_DEPTH): readonly string[] {
+  const below = listSubfolders(path, depth).flatMap((folder) => listFoldersWith(name, folder, depth - 1));
+  return existsSync(join(path, name)) ? [path, ...below] : below;
+}
+
+/** Says which headers of the framework are neither in the folder nor a little below it, if any. */
+export function describeMissingFramework(folder: string): string | undefined {
+  const missing = FRAMEWORK_HEADERS.filter((name) => listFoldersWith(name, folder).length === 0);
+  return missing.length === 0 ? undefined : `lacks the framework's ${joinWithAnd(missing)}`;
 }
 
 /** Below a folder with code, only the next assignment counts. All else there is a backup. */

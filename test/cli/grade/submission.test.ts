@@ -10,8 +10,10 @@ type Texts = Readonly<Record<string, string>>;
 
 // Each test sets the cache of this process.
 const test = ava.serial;
-const SOLUTION = { 'MP1Node.cpp': 'nodes', 'EmulNet.h': 'network' };
+const SOLUTION = { 'MP1Node.cpp': 'nodes', 'EmulNet.h': 'network', 'Log.h': '', 'Params.h': '' };
+const HEADERS = { 'mp1/Log.h': '', 'mp1/Params.h': '', 'mp2/Log.h': '', 'mp2/Params.h': '' };
 const HANDOUT = {
+  ...Object.fromEntries(Object.keys(HEADERS).map((name) => [`handout/${name}`, ''])),
   'handout/mp1/EmulNet.h': 'network 1',
   'handout/mp1/MP1Node.h': 'template',
   'handout/mp1/Application.o': 'object',
@@ -101,9 +103,12 @@ test('only the node files are laid on the handout of each assignment', (t) => {
     'ann/b/MP1Node.cpp': 'b1',
     'ann/b/MP2Node.cpp': 'b2',
     'ann/b/Extra.h': '',
+    'ann/b/HashTable.h': 'table',
   });
-  const { protocol, remarks } = openSubmission(at('ann'), findHandout(at('handout')));
+  const { protocol, remarks, replaced } = openSubmission(at('ann'), findHandout(at('handout')));
+  t.deepEqual(replaced, ['EmulNet.h']);
   t.deepEqual(filesIn(protocol), {
+    ...HEADERS,
     'mp1/EmulNet.h': 'network 1',
     'mp1/MP1Node.cpp': 'a',
     'mp1/MP1Node.h': 'template',
@@ -113,6 +118,20 @@ test('only the node files are laid on the handout of each assignment', (t) => {
     'mp2/MP2Node.cpp': 'b2',
   });
   t.regex(remarks.join(), /and not Extra\.h$/);
+});
+
+test('a missing path, or a part of the framework, is an obstacle and no error', (t) => {
+  const at = createProject(t, { 'ann/MP1Node.cpp': '', 'ann/Log.h': '', 'handout/EmulNet.h': '' });
+  for (const name of ['typo', 'typo.zip'])
+    t.like(openSubmission(at(name), undefined), {
+      error: undefined,
+      obstacle: `${at(name)}: no such file or folder`,
+    });
+  t.regex(
+    openSubmission(at('ann'), undefined).obstacle ?? '',
+    /lacks the framework's EmulNet\.h and Params\.h/,
+  );
+  t.throws(() => findHandout(at('handout')), { message: /lacks the framework's Log\.h and Params\.h/ });
 });
 
 test('a handout with one assignment decides which one is graded', (t) => {

@@ -69,12 +69,14 @@ test('node files alone get no 0, and are graded on the handout', async (t) => {
   for (const name of ['ann', 'bob', 'cleo', 'dan'])
     for (const file of ['MP1Node.cpp', 'MP1Node.h']) cpSync(at(`handout/${file}`), at(`${name}/${file}`));
   for (const name of ['cleo', 'dan']) writeFileSync(at(`${name}/MP1Node.cpp`), '#error the same');
+  writeFileSync(at('dan/Log.h'), 'edited');
   const alone = await grade('ann', '--csv');
   t.regex(alone.stdout, /^ann,,,undecided,.*--framework FOLDER",30,,\r$/m);
   t.is(alone.status, 2);
   const { stdout } = await grade('ann', 'bob', 'cleo', 'dan', '--framework', 'handout', '--csv');
   t.regex(stdout, /^ann,30,30,passed,,30,1,\r\nbob,30,30,passed,,30,1,\r$/m);
   t.regex(stdout, /^cleo,0,0,failed,"?cleo does not compile.*,30,0,MP1Node\.cpp equals that of dan\r$/m);
+  t.regex(read('out/reports/dan.txt'), /replace the edited Log\.h/);
   t.notRegex(read('out/reports/cleo.txt'), /\bdan\b/);
 });
 
