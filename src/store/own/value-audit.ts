@@ -41,7 +41,7 @@ export class ValueAudit {
         kind: 'a replica refuses a write that it has applied',
         key: write.key,
         tick,
-        why: `node ${replica.id} applied ${formatWrite(write)}, and refused the same request at tick ${tick}; give a repeated request the same vote`,
+        why: `node ${replica.id} applied ${formatWrite(write)}, and refused the same request at tick ${tick}; a replica has one vote for a request, also if it comes twice or times out`,
       };
   }
 

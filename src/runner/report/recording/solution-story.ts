@@ -46,21 +46,24 @@ function draftMessageLines(events: readonly TraceEvent[], key: string): readonly
     if (event.kind === 'requested' && event.operation.key === key) told.clear();
     if (event.kind === 'noted' && event.note.kind === 'member-removed') told.delete(event.node);
     const packet = readPacket(event);
-    // A replica's vote is told by its line.
-    if (event.kind !== 'sent' || packet?.key !== key || packet.kind.endsWith('reply')) return [];
+    if (event.kind !== 'sent' || packet?.key !== key) return [];
     const own = told.getOrInsertComputed(event.node, () => new Set());
     if (own.has(`${packet.kind} ${event.to}`)) return [];
     own.add(`${packet.kind} ${event.to}`);
     return [{ ...event, eventIndex, packet }];
   });
-  const groups = Map.groupBy(sends, ({ tick, node, packet }) => `${tick} ${node} ${packet.kind}`);
+  // Requests go out from one node, and replies come back to one.
+  const groups = Map.groupBy(
+    sends,
+    ({ tick, node, to, packet: { kind } }) => `${tick} ${kind.endsWith('reply') ? to : node} ${kind}`,
+  );
   return [...groups.values()].map((same) => {
     const first = must(same[0], 'a message');
-    const receivers = joinWithAnd(same.map(({ to }) => nodeName(to)));
-    return draftLine(
-      first,
-      `${nodeName(first.node)} sends ${first.packet.kind} to ${receivers}: ${first.packet.text}`,
-    );
+    const senders = [...new Set(same.map(({ node }) => nodeName(node)))];
+    const receivers = joinWithAnd([...new Set(same.map(({ to }) => nodeName(to)))]);
+    const texts = [...new Set(same.map(({ packet }) => packet.text))].join(' | ');
+    const verb = senders.length === 1 ? 'sends' : 'send';
+    return draftLine(first, `${joinWithAnd(senders)} ${verb} ${first.packet.kind} to ${receivers}: ${texts}`);
   });
 }
 
