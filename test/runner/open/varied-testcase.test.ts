@@ -36,6 +36,7 @@ test('a swarm goes on drawing all that is not stated', (t) => {
   t.deepEqual(yaml('swarm: true', { gossipFanout: '9' }), {
     ...drawn,
     settings: { ...drawn.settings, gossipFanout: 9 },
+    statedSettings: ['gossipFanout'],
   });
   const varied = yaml('swarm: true', { nodes: '12', loss: '37%' });
   t.is(varied.hosts.length, 12);
