@@ -100,7 +100,7 @@ const GOOD = 'title: t\nend: 20\n';
 const BAD: readonly (readonly [what: string, text: string, message: RegExp])[] = [
   ['an empty file', '', /^bad\.yaml:1:1: /],
   ['a claim without a title', 'end: 20\n', /^bad\.yaml:1:1: title is missing/],
-  ['an unknown name', `${GOOD}nodes: 3\n`, /^bad\.yaml:3:1: unknown name nodes; allowed: title, why/],
+  ['an unknown name', `${GOOD}nodes: 3\n`, /^bad\.yaml:3:1: unknown name nodes; allowed: cluster: \{ nodes/],
   ['broken syntax', `${GOOD}cluster: { nodes: 3\n`, /^bad\.yaml:\d:\d+: /],
   ['an unknown checker', `${GOOD}expect: { speed: holds }\n`, /^bad\.yaml:3:11: .*speed.*allowed: /],
   ['a host that is not there', `${GOOD}faults: [{ at: 3, crash: n9 }]\n`, /^bad\.yaml:3:26: .*n9/],
