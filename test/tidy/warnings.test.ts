@@ -77,6 +77,7 @@ const REASONS = {
   ],
   'runner/open/run-plan.ts': [
     ['listBaselineRemarks', 'it describes the baseline, whose failures and doubts are verdicts of each run'],
+    ['listRemarks', SETTING],
   ],
   'tester/grade/stores.ts': [
     ['only the *.conf files', TOOL],
@@ -146,10 +147,8 @@ const REASONS = {
     ['advice', SETTING],
     ['are sent as they stand', SETTING],
   ],
-  'store/course/conf/vary.ts': [
-    ['POINTS_REMARK', SETTING],
-    ['listSettingRemarks', SETTING],
-  ],
+  'store/course/conf/vary.ts': [['POINTS_REMARK', SETTING]],
+  'cli/run/run-printer.ts': [['listRemarks', SETTING]],
   'tester/services/native/command-process.ts': [
     [
       'toText(bytes)',

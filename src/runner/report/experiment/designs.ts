@@ -1,6 +1,6 @@
 /** Says which design the rows of an experiment have run. */
 
-import type { Design } from '../../../store/simulated/design.ts';
+import type { Design } from '../../run/simulate.ts';
 import { formatStatedValues } from '../../run/variation.ts';
 import type { SweptTestcaseReport } from '../sweep-result.ts';
 

@@ -7,7 +7,6 @@ import { version } from '../../../base/os/home.ts';
 import { writeFile } from '../../../base/os/make-folder.ts';
 import type { PointsRow } from '../../../check/points-table.ts';
 import { runsStore } from '../../../sim/scenario/own-node.ts';
-import { listRemarks } from '../../../store/simulated/idle-settings.ts';
 import { type FailureOdds, findDecisiveRise } from '../../explain/futures.ts';
 import type { Recording } from '../../explain/recording.ts';
 import type { Story } from '../../explain/story.ts';
@@ -109,7 +108,7 @@ function createContent(report: RunReport, folder: string): ReportContent {
       ...(judged.facts?.violations ?? []).map(createStateRow),
     ],
     facts: judged.facts,
-    remarks: listRemarks(scenario),
+    remarks: playerRun?.playback.outcome.remarks ?? scenario.remarks,
     headline,
     story: story ?? stories[0],
   };

@@ -42,11 +42,18 @@ function readPacket(event: TraceEvent): SolutionPacket | undefined {
 /** Some solutions send all their keys in each tick, so a message is told once between two requests or removals. */
 function draftMessageLines(events: readonly TraceEvent[], key: string): readonly LineDraft[] {
   const told = new Map<number, Set<string>>();
+  const answered = new Set(events.flatMap((event) => (event.kind === 'replied' ? event.request : [])));
+  let isAnswered = true;
   const sends = events.flatMap((event, eventIndex) => {
-    if (event.kind === 'requested' && event.operation.key === key) told.clear();
+    if (event.kind === 'requested' && event.operation.key === key) {
+      told.clear();
+      isAnswered = answered.has(event.request);
+    }
     if (event.kind === 'noted' && event.note.kind === 'member-removed') told.delete(event.node);
     const packet = readPacket(event);
     if (event.kind !== 'sent' || packet?.key !== key) return [];
+    // A replica's vote is told by its line. Its reply matters if the coordinator has made nothing of it.
+    if (isAnswered && packet.kind.endsWith('reply')) return [];
     const own = told.getOrInsertComputed(event.node, () => new Set());
     if (own.has(`${packet.kind} ${event.to}`)) return [];
     own.add(`${packet.kind} ${event.to}`);

@@ -1,8 +1,6 @@
 import { formatCount } from '../../../base/lib/words.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
 import type { Wording } from '../../../sim/trace/format/wording.ts';
-import { formatUnstatedDesign } from '../../../store/simulated/design.ts';
 import { withoutIdleRows } from '../../run/idle-rows.ts';
 import type { JudgedRow } from '../../run/judge.ts';
 import type { ScenarioResult } from '../../run/result.ts';
@@ -111,12 +109,6 @@ function formatRequestCounts(
   const missing = notFound > 0 ? `, ${formatCount(notFound, 'read')} found no value` : '';
   const refusals = refused > 0 ? `, ${refused} refused by their condition` : '';
   return `${sender} sent ${countText}: ${ok - notFound} ok${missing}${refusals}, ${failed - refused} failed, ${unknown} unknown`;
-}
-
-/** Returns a line on what the user has not stated, and what differs from the classic design. */
-export function formatDesignLines(scenario: Scenario): readonly string[] {
-  const text = formatUnstatedDesign(scenario);
-  return text === undefined ? [] : [`${'  design'.padEnd(LABEL_WIDTH)}${text}`];
 }
 
 /** Formats a labeled paragraph, wrapped with a hanging indent. */
