@@ -75,8 +75,9 @@ export function findMissingCopy(
   return createCopyWitness('a missing copy', why, copies);
 }
 
-/** Returns a witness if two copies differ in version or value. */
-export function findDifferingCopies(key: Key, copies: readonly FinalCopy[]): TraceWitness | undefined {
+/** Returns a witness if two replicas differ in version or value. A former replica gets no further writes. */
+export function findDifferingCopies(key: Key, allCopies: readonly FinalCopy[]): TraceWitness | undefined {
+  const copies = allCopies.filter(({ isReplica }) => isReplica);
   const [firstCopy] = copies;
   if (firstCopy === undefined) return undefined;
   const otherCopy = copies.find(({ record }) => !isSameRecord(firstCopy.record, record));

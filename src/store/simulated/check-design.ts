@@ -1,24 +1,23 @@
 /** Refuses the faults and checkers of a scenario file that cannot act with its profile and settings. */
 
 import { UNCHECKED } from '../../sim/scenario/expectation.ts';
+import { isRingAgreed } from '../../sim/scenario/file/check.ts';
 import { RING_FAULTS } from '../../sim/scenario/file/fault-refusals.ts';
 import type { Path } from '../../sim/scenario/file/positions.ts';
 import type { ScenarioFile } from '../../sim/scenario/file/scenario-fields.ts';
 import type { ReportError } from '../../sim/scenario/file/with-check.ts';
-import { resolveSettings } from '../node/profiles.ts';
 
 export function checkDesign(file: ScenarioFile, reportError: ReportError): void {
   const { protocol, services, faults, swarm, expect } = file;
   if ((protocol ?? services) !== undefined) return;
-  const { agreedRing, maxMemoryBytes } = resolveSettings(file);
   const checkers = expect.filter(({ wanted }) => wanted !== UNCHECKED).map(({ checker }) => checker);
-  if (maxMemoryBytes === undefined && checkers.includes('memory-limit'))
+  if (file.settings.maxMemoryBytes === undefined && checkers.includes('memory-limit'))
     reportError(
       ['expect', 'memory-limit'],
       'memory-limit has no limit to check',
       'memory-limit with a limit, such as settings: { maxMemoryBytes: 100000 }',
     );
-  if (agreedRing) return;
+  if (isRingAgreed(file)) return;
   const refuse = (path: Path, name: string): void =>
     reportError(
       path,

@@ -93,14 +93,18 @@ function toFile({ seed, profile, settings, faults, checkers }) {
 }
 
 /** Crashes, joins and orderly departures excuse nothing, unless two hosts are away at once. */
-function listAllowedFailures({ faults }, { agreedRing, antiEntropyIntervalTicks }) {
+function listAllowedFailures({ faults }, { agreedRing, antiEntropyIntervalTicks, readCountsAnswers }) {
   const count = (...names) => faults.filter(([name]) => names.includes(name)).length;
   const losesPackets = count('loss', 'partition') > 0;
   const mayMissWrites = antiEntropyIntervalTicks === 0 && count('loss', 'partition', 'restart') > 0;
   // Live nodes remove each other, so their rings differ for a while, or for good.
   const ringsDiffer = !agreedRing && count('partition', 'pause') > 0;
+  // If a read counts only replicas with a value, a future replica is as good as away until it has its copy.
+  const awayCount =
+    count('crash', 'restart', 'pause') +
+    (readCountsAnswers ? 0 : Math.min(1, count('leave', 'dismiss', 'join')));
   return [
-    ...(losesPackets || count('crash', 'restart', 'pause') > 1 ? ['bounded-stall'] : []),
+    ...(losesPackets || awayCount > 1 ? ['bounded-stall'] : []),
     ...(mayMissWrites || ringsDiffer ? ['convergence', 'exact-replicas'] : []),
     ...(ringsDiffer ? ['ring-agreement', 'minimal-movement', 'detector-accuracy'] : []),
   ];

@@ -120,3 +120,14 @@ test('a correct refusal is not counted as a failure', (t) => {
   t.true(figures.refusalShare > 0);
   t.is(Math.round(100 * (figures.successShare + figures.refusalShare)), 100);
 });
+
+test('a former replica may keep an outdated copy while a new one is down', (t) => {
+  const text = `profile: classic
+settings: { agreedRing: on, detector: swim, tokensPerNode: 8, antiEntropyIntervalTicks: 100 }
+cluster: { nodes: 7 }
+workload: { keys: 20, operations: 90, start: 100, think: 5 }
+faults: [{ at: 223, join: n7 }, { at: 162, crash: n2 }, { at: 143, slow: n6, by: 3, until: 203 }]
+end: 900
+expect: { convergence: holds }`;
+  t.regex(findRow(build(text, 85_906), 'convergence').seen, /not one of its replicas, which it may/);
+});

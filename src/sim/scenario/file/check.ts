@@ -81,6 +81,11 @@ export const SHORTHANDS = [
   ['consistency', 'level'],
 ] as const;
 
+/** The parser does not import the node's profiles, so that an edit of the node leaves the generated types alone. */
+export function isRingAgreed({ profile, settings }: Pick<ScenarioFile, 'profile' | 'settings'>): boolean {
+  return settings.agreedRing ?? profile !== 'classic';
+}
+
 /** Checks that no setting is given twice, and that the profile supports the consistency level. */
 function checkSettings(
   { profile, cluster, settings, workload, faults, swarm }: ScenarioFile,
@@ -92,8 +97,10 @@ function checkSettings(
   const copiesDisk = faults.some(
     (entry) => 'disk' in entry && typeof entry.disk === 'object' && 'copied' in entry.disk,
   );
-  const isRingAgreed = settings.agreedRing ?? profile !== 'classic';
-  if (settings.runLikeServer && (!isRingAgreed || copiesDisk || swarm?.faults.includes('copied')))
+  if (
+    settings.runLikeServer &&
+    (!isRingAgreed({ profile, settings }) || copiesDisk || swarm?.faults.includes('copied'))
+  )
     reportError(
       ['settings', 'runLikeServer'],
       'runLikeServer needs agreedRing, and cannot run copied disks',
