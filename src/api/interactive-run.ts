@@ -6,6 +6,7 @@ import { createRecorder } from '../runner/run/trace.ts';
 import type { Act, Action } from '../sim/scenario/act.ts';
 import { namesOnly, withReruns } from '../sim/scenario/expand/services.ts';
 import type { HostPlan, Scenario } from '../sim/scenario/scenario.ts';
+import { findCode } from '../sim/scenario/scenario.ts';
 import type { RareEvent } from '../sim/trace/event.ts';
 import type { SimulationOptions } from '../sim/world/simulation-options.ts';
 import { playUntilOverOrHung } from '../systems/protocol/time-limit.ts';
@@ -224,7 +225,7 @@ export class InteractiveRun {
 
   /** Plays ticks until `shouldStop` returns true. A custom protocol is watched for endless loops. */
   #playUntil(shouldStop: () => boolean): void {
-    const program = this.#scenario.protocol?.program;
+    const program = findCode(this.#scenario);
     if (program === undefined) {
       while (!shouldStop()) this.#playTick();
       return;

@@ -7,6 +7,7 @@ import { listSkippedSetUps } from '../runner/run/list-caveats.ts';
 import { dropSnapshots } from '../runner/run/snapshots.ts';
 import { toFileFields } from '../sim/scenario/format/scenario.ts';
 import type { Scenario as InternalScenario } from '../sim/scenario/scenario.ts';
+import { findCode, runsBuiltInStore } from '../sim/scenario/scenario.ts';
 import { SwarmRandom } from '../sim/scenario/swarm/swarm-random.ts';
 import type { SimulationOptions } from '../sim/world/simulation-options.ts';
 import { findTestGoals } from './assertions.ts';
@@ -93,7 +94,7 @@ export async function simulateSeeds(
   const { from, to } = parseSeeds(options.seeds) ?? DEFAULT_SEEDS;
   const { testcase } = openScenario(createBaseScenario(options), resolveFolder(options));
   const firstScenario = testcase.build(from);
-  const goals = new Set([...(firstScenario.protocol?.program?.goals ?? []), ...findTestGoals(testFunction)]);
+  const goals = new Set([...(findCode(firstScenario)?.goals ?? []), ...findTestGoals(testFunction)]);
   const reachedGoals = new Set<string>();
   // The expected checkers that have had nothing to check so far.
   const idleCheckers = new Set(Object.keys(options.expect ?? {}));
@@ -228,7 +229,7 @@ function drawStartTick({ seed, acts, endTick }: InternalScenario): number {
 
 /** Drops the workload, which the test function replaces, and the store's settings if no store runs. */
 function withoutUnusedParts(scenario: InternalScenario): InternalScenario {
-  const settings = scenario.protocol === undefined ? scenario.settings : {};
+  const settings = runsBuiltInStore(scenario) ? scenario.settings : {};
   return { ...scenario, settings, workload: undefined };
 }
 

@@ -6,12 +6,12 @@
 import { type Operation, type OperationResult, writtenValue } from '../base/model/operation.ts';
 import { runInMacrotask } from '../base/os/run-in-macrotask.ts';
 import { badUsage } from '../base/os/user-error.ts';
-import { runsServices } from '../runner/run/scenario-kind.ts';
 import { SIGNAL_NAMES } from '../sim/scenario/faults/hosts/host-controls.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';
 import { nameServiceHosts } from '../sim/scenario/services.ts';
 import type { RareEvent } from '../sim/trace/event.ts';
 import type { SimulationOptions } from '../sim/world/simulation-options.ts';
+import { runsServices } from '../tester/scenario/runs-services.ts';
 import { type AssertionRecorder, withAssertions } from './assertions.ts';
 import { InteractiveRun, SetUpError } from './interactive-run.ts';
 import { requireInteger } from './options.ts';

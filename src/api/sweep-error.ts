@@ -4,6 +4,7 @@ import { formatCount } from '../base/lib/words.ts';
 import { maskSecrets } from '../base/os/secrets.ts';
 import { withoutDefaults } from '../runner/open/parse/format-scenario.ts';
 import { wrapText } from '../runner/report/terminal/story.ts';
+import { TESTER_EXTENSION } from '../tester/scenario/extension.ts';
 import type { Scenario } from './scenario.ts';
 
 /** The results of all runs of a sweep. They do not depend on the number of workers. */
@@ -106,7 +107,7 @@ export function formatCounterexample({ text, story }: SweepFailure): readonly st
 /** Returns the lines of a scenario file, without default values and documentation fields. */
 function selectRelevantLines(text: string): readonly string[] {
   let isDescriptive = false;
-  return withoutDefaults(text)
+  return withoutDefaults(text, TESTER_EXTENSION)
     .trimEnd()
     .split('\n')
     .filter((line) => {

@@ -2,46 +2,68 @@
 
 import { dirname, resolve } from 'node:path';
 import { badInput } from '../base/os/user-error.ts';
-import type { ExplainedSystem } from '../runner/explain/explainer.ts';
-import { createLoader, type HostedCode } from '../runner/open/load.ts';
+import { HostLogFiles } from '../runner/open/host-log-files.ts';
+import { createLoader, createTestcase, type HostedCode, loadProtocol } from '../runner/open/load.ts';
 import type { ParsedTestcase } from '../runner/open/parse/testcase.ts';
-import type { TestcaseText } from '../runner/open/testcase.ts';
+import type { Testcase, TestcaseText } from '../runner/open/testcase.ts';
 import type { NewRun } from '../runner/run/system.ts';
-import { SERVICES_PLACEHOLDER } from '../sim/scenario/services.ts';
+import { Interpreter } from '../sim/nemesis/interpreter.ts';
+import type { ProtocolProgram } from '../sim/scenario/protocol-program.ts';
+import type { ExternalSystem } from '../sim/scenario/scenario.ts';
+import { findScripts } from '../sim/scenario/scenario.ts';
 import { ProgramError } from '../systems/process/program-error.ts';
+import { SERVICES, TESTER_EXTENSION } from './scenario/extension.ts';
+import { readScenarioFile } from './scenario/read.ts';
+import { watchProcesses } from './services/baseline/watch-processes.ts';
 import { SERVICES_EXPLAINER } from './services/explain/explainer.ts';
 import { hostServices } from './services/host-services.ts';
 import type { KernelNode } from './services/hosting/kernel-node.ts';
 import type { ServicesCode } from './services/hosting/services-code.ts';
 import { bundleServices, loadServices } from './services/load/load.ts';
-import { withMeasurement } from './services/load/measured-testcase.ts';
+import { type UnmeasuredTestcase, withMeasurement } from './services/load/measured-testcase.ts';
 import { CommandRunner } from './services/native/program-runner.ts';
+import { SERVICES_SHRINKING } from './services/shrinking.ts';
 
-export const { loadTestcases, loadTestcase, prepareTestcase } = createLoader({ loadSystem, withMeasurement });
+export const { loadTestcases, loadTestcase, prepareTestcase } = createLoader(
+  TESTER_EXTENSION,
+  prepareScenario,
+);
 
-function loadSystem(
-  { protocol, services, command }: ParsedTestcase,
-  source: TestcaseText,
-): HostedCode | undefined {
-  if (command !== undefined) return { protocol: { file: command, runner: openRunner(command, source.file) } };
+function prepareScenario(source: TestcaseText, inProcessProtocol?: ProtocolProgram): Testcase {
+  const parsed = readScenarioFile(source.text, source.file);
+  const code = loadPrograms(parsed, source) ?? loadProtocol(parsed, source, inProcessProtocol);
+  const testcase = createTestcase(source, parsed, code);
+  if (code === undefined) return testcase;
+  const build: UnmeasuredTestcase['build'] = (...values) => code.attach(parsed.build(...values));
+  if (parsed.baselineNeeds) return withMeasurement({ ...testcase, build }, parsed.baselineNeeds);
+  return { ...testcase, buildWith: (seed, choice) => build(seed, undefined, choice) };
+}
+
+function loadPrograms({ services, command }: ParsedTestcase, source: TestcaseText): HostedCode | undefined {
+  if (command !== undefined) {
+    const runner = openRunner(command, source.file);
+    return {
+      attach: (scenario) => ({ ...scenario, protocol: { file: command, runner, ...scenario.protocol } }),
+    };
+  }
   if (services === undefined) return undefined;
   const bundle = source.program ?? bundleServices(source.file, services);
-  // Services have no protocol file, so a placeholder stands in for its name.
-  return {
-    protocol: { file: protocol ?? SERVICES_PLACEHOLDER, program: loadServicesSystem(bundle) },
-    bundle,
-  };
+  const system = loadServicesSystem(bundle);
+  return { attach: (scenario) => ({ ...scenario, system }), bundle };
 }
 
 /** @param bundle a result of `bundleServices` */
-export function loadServicesSystem(bundle: string): ServicesCode & ExplainedSystem {
+export function loadServicesSystem(bundle: string): ExternalSystem {
   return {
-    ...loadServices(bundle),
-    // `flow` and `race` run a copy of this object, in which they replace some functions.
-    createHosting(run: NewRun<KernelNode>) {
-      return hostServices(this, run);
-    },
+    ...SERVICES,
+    code: loadServices(bundle),
+    // `flow` and `race` run a copy of the code, in which they replace some functions.
+    createHosting: (run: NewRun<KernelNode>) => hostServices(run.scenario.system?.code as ServicesCode, run),
+    createImproviser: (scenario, { masks }) => findScripts(scenario) && new Interpreter(scenario, masks),
+    watchProcesses,
+    openHostLogs: (folder, scenario) => new HostLogFiles(folder, scenario),
     explainer: SERVICES_EXPLAINER,
+    shrinking: SERVICES_SHRINKING,
   };
 }
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { formatFragment } from '../../src/cli/play/link.ts';
 import { playScenario } from '../../src/runner/report/recording/played-run.ts';
-import { buildScenario } from '../../src/runner/report/session/build-scenario.ts';
+import { buildRequested } from '../../src/tester/build-requested.ts';
 import { browserPath, launch } from '../browser/chromium.ts';
 import { MILLION_EVENTS } from '../browser/million-events.ts';
 import { serveSite } from '../browser/site-server.ts';
@@ -87,7 +87,7 @@ async function againstNode(browser: Browser, url: string): Promise<Figure> {
   const text = readFileSync(join(testcases, file), 'utf8');
   const [inPage, inNode]: [number[], number[]] = [[], []];
   for (let seed = 1; seed <= RUNS; seed += 1) {
-    const scenario = buildScenario({ file, text, seed, changes: [] });
+    const scenario = buildRequested({ file, text, seed, changes: [] });
     let digest = '';
     inNode.push(
       millisOf(() => {

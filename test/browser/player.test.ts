@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { formatFragment } from '../../src/cli/play/link.ts';
 import { playScenario } from '../../src/runner/report/recording/played-run.ts';
-import { buildScenario } from '../../src/runner/report/session/build-scenario.ts';
 import { playSimulation } from '../../src/runner/run/simulation.ts';
 import { createRecorder } from '../../src/runner/run/trace.ts';
+import { buildRequested } from '../../src/tester/build-requested.ts';
 import { runApplication, temporaryFolder, testcases } from '../cli/application.ts';
 import { recordedDigests } from '../determinism/digests.ts';
 import { inBrowser, open, timeIs } from './page.ts';
@@ -43,7 +43,7 @@ function expected(): readonly { readonly file: string; readonly digest: string }
   const others = SCENARIOS.map((name) => {
     const file = `${name}.yaml`;
     const recorder = createRecorder();
-    playSimulation(buildScenario({ file, text: textOf(file), seed: 3, changes: [] }), recorder);
+    playSimulation(buildRequested({ file, text: textOf(file), seed: 3, changes: [] }), recorder);
     return { file, digest: `${recorder.digest}` };
   });
   return [...classic, ...others];
@@ -99,7 +99,7 @@ inBrowser(
     const forked = await page.locator('[data-digest]').textContent();
     const changes = [{ at: 60, crash: 'n1' }];
     const order = { file: 'singlefailure.conf', text: textOf('singlefailure.conf'), seed: 1, changes };
-    t.is(forked, playScenario(buildScenario(order)).playback.outcome.digest);
+    t.is(forked, playScenario(buildRequested(order)).playback.outcome.digest);
     t.not(forked, before);
     t.regex(
       (await page.locator('[data-divergence]').textContent()) ?? '',

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readScenarioFile } from '../../src/runner/open/parse/scenario-file.ts';
 import { readTestcase } from '../../src/runner/open/parse/testcase.ts';
+import { readScenarioFile } from '../../src/tester/scenario/read.ts';
 import { testcases } from '../cli/application.ts';
 import { chooseInMenu, inBrowser, open } from './page.ts';
 

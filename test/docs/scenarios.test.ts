@@ -1,12 +1,14 @@
 import test from 'ava';
-import { createFileSchema, readScenarioFile } from '../../src/runner/open/parse/scenario-file.ts';
+import { createFileSchema } from '../../src/runner/open/parse/scenario-file.ts';
 import { MAX_HOST_COUNT } from '../../src/sim/scenario/file/cluster-fields.ts';
 import { createOutline } from '../../src/sim/scenario/file/outline.ts';
+import { TESTER_FIELDS } from '../../src/sim/scenario/file/tester-fields.ts';
+import { readScenarioFile } from '../../src/tester/scenario/read.ts';
 import { blocksIn } from './markdown.ts';
 import { pages, readPage } from './pages.ts';
 
 /** Names with which a scenario, or a part of one, begins; other YAML is a matter of other programs. */
-const outline = createOutline(createFileSchema(MAX_HOST_COUNT));
+const outline = createOutline(createFileSchema(MAX_HOST_COUNT, TESTER_FIELDS));
 const FIELDS = outline.kind === 'object' ? outline.fields.map(({ name }) => name) : [];
 
 test('scenarios in the docs load, and so do parts of them below a title', (t) => {

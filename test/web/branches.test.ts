@@ -3,8 +3,8 @@ import { must } from '../../src/base/lib/assert.ts';
 import { formatScenario } from '../../src/runner/open/parse/format-scenario.ts';
 import type { ScenarioChange } from '../../src/runner/report/recording/change.ts';
 import { getKindCode } from '../../src/runner/report/recording/event-log.ts';
-import { buildScenario } from '../../src/runner/report/session/build-scenario.ts';
 import { ScenarioError } from '../../src/sim/scenario/scenario-error.ts';
+import { buildRequested } from '../../src/tester/build-requested.ts';
 import { findFirstDifference } from '../../src/web/branches/branch.ts';
 import { describeChanges } from '../../src/web/branches/describe-changes.ts';
 import {
@@ -147,5 +147,5 @@ test('impossible changes are refused with a message', (t) => {
 });
 
 test('without changes, the scenario is that of the testcase', (t) => {
-  t.deepEqual(buildScenario({ file: 'a.conf', text: 'MAX_NNB: 10', seed: 3, changes: [] }).expectations, []);
+  t.deepEqual(buildRequested({ file: 'a.conf', text: 'MAX_NNB: 10', seed: 3, changes: [] }).expectations, []);
 });

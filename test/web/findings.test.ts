@@ -3,11 +3,12 @@ import { join } from 'node:path';
 import test from 'ava';
 import { Session } from '../../src/runner/report/session/session.ts';
 import { labelVerdict } from '../../src/runner/report/terminal/verdict-label.ts';
+import { buildRequested } from '../../src/tester/build-requested.ts';
 import { markViolations } from '../../src/web/findings/finding-events.ts';
 import { EventTimes } from '../../src/web/world/event-times.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 
-const session = new Session();
+const session = new Session(buildRequested);
 
 function opened(file: string, changes: Parameters<Session['open']>[0]['changes'] = []) {
   const text = readFileSync(join(repositoryRoot, 'testcases', file), 'utf8');

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import test from 'ava';
 import { findFailures } from '../../src/runner/report/recording/find-failures.ts';
 import { playScenario } from '../../src/runner/report/recording/played-run.ts';
-import { buildScenario } from '../../src/runner/report/session/build-scenario.ts';
+import { buildRequested } from '../../src/tester/build-requested.ts';
 import { LESSONS } from '../../src/web/lessons/lessons.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 
@@ -29,7 +29,7 @@ const EXPLAINED_FAILURES = {
 for (const { title, testcase, steps } of LESSONS) {
   test(`the lesson “${title}” goes forward within its run, and names what is there`, (t) => {
     const run = playScenario(
-      buildScenario({
+      buildRequested({
         file: testcase,
         text: readFileSync(join(repositoryRoot, 'testcases', testcase), 'utf8'),
         seed: undefined,

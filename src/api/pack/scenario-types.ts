@@ -2,6 +2,7 @@
  * Prints the TypeScript types of a scenario object, derived from the schema of scenario files. The build saves
  * them as `src/api/scenario-fields.ts` before it compiles, so this program must not import from `src/api`.
  */
+
 import { must } from '../../base/lib/assert.ts';
 import { canonicalJson, type Json as Value } from '../../base/lib/json.ts';
 import { scenarioJsonSchema } from '../../runner/open/parse/scenario-help.ts';
@@ -13,6 +14,7 @@ import { latency } from '../../sim/scenario/file/network-fields.ts';
 import { createOutline, toJsonSchema } from '../../sim/scenario/file/outline.ts';
 import { share } from '../../sim/scenario/file/scalars.ts';
 import type { Json } from '../../sim/scenario/file/schema-builders.ts';
+import { TESTER_FIELDS } from '../../sim/scenario/file/tester-fields.ts';
 
 /** What a JSON Schema says of one field. */
 interface Field extends Json {
@@ -28,7 +30,7 @@ interface Field extends Json {
 }
 
 const hosts = createHostSchemas(MAX_HOST_COUNT);
-const { properties: parts = {} } = scenarioJsonSchema() as Field;
+const { properties: parts = {} } = scenarioJsonSchema(TESTER_FIELDS) as Field;
 const forms = Object.entries(createEntrySchemas(MAX_HOST_COUNT)).map(
   ([what, { helpText: meaning, schema }]) => ({
     name: `${typeName(what)}Fault`,

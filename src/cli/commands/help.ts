@@ -56,7 +56,8 @@ export const schemaCommand = defineCommand({
 
 async function printScenarioFormat({ json }: { readonly json: boolean }): Promise<ExitStatus> {
   const { formatScenarioHelp, scenarioJsonSchema } = await import('../../runner/open/parse/scenario-help.ts');
-  if (json) out.json(scenarioJsonSchema());
-  else out.write(wrapLines(formatScenarioHelp(), HELP_COLUMNS));
+  const { TESTER_FIELDS } = await import('../../sim/scenario/file/tester-fields.ts');
+  if (json) out.json(scenarioJsonSchema(TESTER_FIELDS));
+  else out.write(wrapLines(formatScenarioHelp(TESTER_FIELDS), HELP_COLUMNS));
   return EXIT.ok;
 }

@@ -11,7 +11,6 @@ import { isScenarioFile } from '../../runner/open/parse/testcase.ts';
 import type { ScenarioChange } from '../../runner/report/recording/change.ts';
 import { PLAIN } from '../../runner/report/terminal/paint.ts';
 import { formatVariationFlags, isVaried } from '../../runner/run/variation.ts';
-import { SERVICES_PLACEHOLDER } from '../../sim/scenario/services.ts';
 import { serveFile } from '../../store/server/static-folder.ts';
 import { toRecording } from '../../tester/race/finding-scenario.ts';
 import { describeServicesRun } from '../../tester/services/report/describe-services-run.ts';
@@ -114,8 +113,8 @@ function choosePagePath(run: OpenedRun | undefined, changes: readonly ScenarioCh
 }
 
 /** Whether the run uses services or external programs (`speaks`), which a browser cannot simulate. */
-function needsNodeJs({ scenario: { protocol } }: OpenedRun): boolean {
-  return protocol?.file === SERVICES_PLACEHOLDER || protocol?.speaks !== undefined;
+function needsNodeJs({ scenario: { protocol, system } }: OpenedRun): boolean {
+  return system !== undefined || protocol?.speaks !== undefined;
 }
 
 function formatRunFragment(

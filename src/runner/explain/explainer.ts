@@ -1,16 +1,14 @@
 /** What a system may add to the explanation of its failures. Without it, a failure is told from the trace alone. */
 
 import type { TraceWitness } from '../../check/trace/witness.ts';
-import type { Played } from '../../sim/nemesis/interpreter.ts';
-import type { LoadedCode } from '../../sim/scenario/protocol-program.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { PlacedDiskEvent } from '../../sim/trace/disk-event.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import type { PlacedSocketEvent } from '../../sim/trace/socket-event.ts';
+import type { Played } from '../../sim/world/simulation-options.ts';
 import type { FailureIdentity } from '../run/failure-identity.ts';
 import type { JudgedRow } from '../run/judge.ts';
 import type { RunRecord } from '../run/judge-run.ts';
-import type { System } from '../run/system.ts';
 import type { StoryLine } from './steps/line.ts';
 
 /** What was seen of a run. */
@@ -44,6 +42,12 @@ export interface Stall {
   readonly place: string;
 }
 
+declare module '../../sim/scenario/scenario.ts' {
+  interface ExternalSystem {
+    readonly explainer?: Explainer;
+  }
+}
+
 export interface Explainer {
   /** Plays a run, and keeps all that `tell` needs. */
   observe(scenario: Scenario, keeps?: (event: TraceEvent) => boolean): WatchedRun & RunRecord;
@@ -62,16 +66,4 @@ export interface Explainer {
    * Their ticks count as those of acts do.
    */
   rankStalls(scenario: Scenario, evidence: readonly TraceEvent[] | undefined): readonly Stall[];
-}
-
-export interface ExplainedSystem extends System {
-  readonly explainer: Explainer;
-}
-
-export function findExplainer({ protocol }: Scenario): Explainer | undefined {
-  return isExplained(protocol?.program) ? protocol.program.explainer : undefined;
-}
-
-function isExplained(code: LoadedCode | undefined): code is LoadedCode & ExplainedSystem {
-  return code !== undefined && 'explainer' in code;
 }

@@ -64,7 +64,8 @@ export function formatSettings(scenario: Scenario, levels: ReadonlySet<Level>): 
     ),
   );
   if (programs.size > 0) return [`the hosts run ${[...programs].join(', ')}; ${latencyText}`];
-  if (scenario.protocol !== undefined) return [`the nodes run ${scenario.protocol.file}; ${latencyText}`];
+  const code = scenario.protocol?.file ?? scenario.system?.name;
+  if (code !== undefined) return [`the nodes run ${code}; ${latencyText}`];
   const settings = resolveSettings(scenario);
   const usesLevelOne = levels.has('one');
   // Quorum sizes are irrelevant if every operation was decided by a single replica.

@@ -2,14 +2,14 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import type { JudgedRow, JudgedRun } from '../run/judge.ts';
 import { playRun, type RunRecord, type RunVerdicts } from '../run/judge-run.ts';
-import { findExplainer, type WatchedRun } from './explainer.ts';
+import type { WatchedRun } from './explainer.ts';
 
 /** A finished run with its full trace and its verdicts: the input for explaining a failure. */
 export interface Recording extends Omit<RunVerdicts, 'unreachedGoals'>, WatchedRun {}
 
 /** Simulates and checks a scenario, by default keeping all events. The verdicts refer to the same event objects. */
 export function recordRun(scenario: Scenario, keeps?: (event: TraceEvent) => boolean): Recording {
-  const { events, sockets, disks, outcome } = (findExplainer(scenario)?.observe ?? observeTrace)(
+  const { events, sockets, disks, outcome } = (scenario.system?.explainer?.observe ?? observeTrace)(
     scenario,
     keeps,
   );

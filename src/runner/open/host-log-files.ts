@@ -6,9 +6,10 @@ import { LineBuffer } from '../../sim/trace/line-buffer.ts';
 import type { SocketObserver } from '../../sim/trace/socket-event.ts';
 import { formatHostLogLine, type LogLine, listDroppedLines, toLogLines } from '../run/host-log.ts';
 import type { RunFolder } from './run-folder.ts';
+import type { HostLogs } from './run-plan.ts';
 
 /** Writes a log file for each host of services into the folder of a run, such as `db1.log`. */
-export class HostLogFiles {
+export class HostLogFiles implements HostLogs {
   /** Hears what power failures drop. Undefined if the scenario has none. */
   readonly observer: SocketObserver | undefined;
   readonly #files: readonly LineBuffer[];

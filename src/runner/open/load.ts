@@ -6,10 +6,8 @@ import { applicationCommand } from '../../base/os/home.ts';
 import { quotePath } from '../../base/os/quote.ts';
 import { readTestcaseText } from '../../base/os/read-text.ts';
 import { badInput, badUsage } from '../../base/os/user-error.ts';
-import type { RoundChoice } from '../../sim/nemesis/plan/expand.ts';
-import type { Baseline } from '../../sim/scenario/baseline.ts';
-import type { BaselineNeeds } from '../../sim/scenario/expand/baseline.ts';
-import type { CustomProtocol, ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
+import type { FileExtension } from '../../sim/scenario/extension.ts';
+import type { ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { bundleProtocol } from '../../systems/protocol/load/bundle.ts';
 import { loadProgram } from '../../systems/protocol/load/load.ts';
@@ -18,35 +16,22 @@ import { warnOfEarlierRelease } from './earlier-release.ts';
 import { findTestcases } from './find.ts';
 import { isUserError } from './internal-error.ts';
 import { prepareOwnNodeTestcase } from './own-node-testcase.ts';
-import { readScenarioFile } from './parse/scenario-file.ts';
 import {
   DEFAULT_SEED,
   FOLDER_SCAN_EXTENSIONS,
   isScenarioFile,
   type ParsedTestcase,
-  readTestcase,
+  readClassic,
 } from './parse/testcase.ts';
 import { loadAll, type Testcase, type TestcaseText } from './testcase.ts';
 import { testcaseName } from './testcase-name.ts';
 import { prepareVariedTestcase } from './varied-testcase.ts';
 
-/** What the hosts of a scenario run, ready to be attached to it. */
+/** What the hosts of a scenario run. */
 export interface HostedCode {
-  readonly protocol: CustomProtocol;
+  readonly attach: (scenario: Scenario) => Scenario;
   /** What a worker needs to load the same code. */
   readonly bundle?: string;
-}
-
-export type UnmeasuredTestcase = Omit<Testcase, 'build'> & {
-  readonly build: (seed: number, baseline?: Baseline, choice?: RoundChoice) => Scenario;
-};
-
-/** What the runner cannot do by itself when it loads a scenario. */
-export interface LoadHooks {
-  /** Returns undefined unless the scenario names a system that these hooks know. */
-  readonly loadSystem: (parsed: ParsedTestcase, source: TestcaseText) => HostedCode | undefined;
-  /** Makes a testcase measure its baseline when that is first needed. */
-  readonly withMeasurement: (testcase: UnmeasuredTestcase, needs: BaselineNeeds) => Testcase;
 }
 
 /** Its functions throw a `UserError` or a `ScenarioError`. */
@@ -65,12 +50,20 @@ export interface Loader {
   readonly prepareTestcase: (source: TestcaseText, inProcessProtocol?: ProtocolProgram) => Testcase;
 }
 
-export function createLoader(hooks: LoadHooks): Loader {
+/** @param prepareScenario reads a scenario file that no flag changes, and loads its code */
+export function createLoader(extension: FileExtension, prepareScenario: Loader['prepareTestcase']): Loader {
+  const prepareTestcase: Loader['prepareTestcase'] = (source, inProcessProtocol) =>
+    prepareWithFlags(source, extension) ??
+    (isScenarioFile(source.file)
+      ? prepareScenario(source, inProcessProtocol)
+      : createTestcase(source, readClassic(source.text, source.file)));
+  const loadTestcase: Loader['loadTestcase'] = (file, flags = {}) =>
+    loadFile(prepareTestcase, extension, file, flags);
   return {
     loadTestcases: (paths, extensions = FOLDER_SCAN_EXTENSIONS, flags = {}) =>
-      loadAll(findTestcases(paths, extensions), (file) => loadFile(hooks, file, flags)),
-    loadTestcase: (file, flags = {}) => loadFile(hooks, file, flags),
-    prepareTestcase: (source, inProcessProtocol) => prepare(hooks, source, inProcessProtocol),
+      loadAll(findTestcases(paths, extensions), (file) => loadTestcase(file, flags)),
+    loadTestcase,
+    prepareTestcase,
   };
 }
 
@@ -81,11 +74,16 @@ const OTHER_INPUTS = [
   { extensions: ['.rec'], kind: 'flight record', command: 'replay' },
 ];
 
-function loadFile(hooks: LoadHooks, file: string, flags: Variation): Testcase {
+function loadFile(
+  prepare: Loader['prepareTestcase'],
+  extension: FileExtension,
+  file: string,
+  flags: Variation,
+): Testcase {
   try {
     const text = readTestcaseText(file);
-    const testcase = prepare(hooks, { file, text, ...getVariation(flags) });
-    warnOfEarlierRelease(file, text);
+    const testcase = prepare({ file, text, ...getVariation(flags) });
+    warnOfEarlierRelease(file, text, extension);
     return testcase;
   } catch (error) {
     // A classic testcase may have any extension, so the extension only counts once parsing has failed.
@@ -96,54 +94,45 @@ function loadFile(hooks: LoadHooks, file: string, flags: Variation): Testcase {
   }
 }
 
-function prepare(hooks: LoadHooks, source: TestcaseText, inProcessProtocol?: ProtocolProgram): Testcase {
-  const { file, text } = source;
+function prepareWithFlags(source: TestcaseText, extension: FileExtension): Testcase | undefined {
+  const { file } = source;
   if (source.allowLostKeys && isScenarioFile(file))
     throw badUsage(
       `${file}: --allow-lost-keys is for classic testcases, *.conf; in a scenario, add expect: { acknowledged-writes: unchecked }`,
     );
-  if (source.protocol !== undefined) return withLossRule(prepareOwnNodeTestcase(source, source.protocol));
-  if (isVaried(source)) return withLossRule(prepareVariedTestcase(source));
-  const kind = isScenarioFile(file) ? 'scenario' : 'classic';
-  const parsed = readTestcase(text, file, readScenarioFile);
-  const { seed = DEFAULT_SEED, build, baselineNeeds } = parsed;
-  const testcase = {
+  if (source.protocol !== undefined)
+    return withLossRule(prepareOwnNodeTestcase(source, source.protocol, extension));
+  return isVaried(source) ? withLossRule(prepareVariedTestcase(source, extension)) : undefined;
+}
+
+/** Without `code`, the nodes run the built-in store. */
+export function createTestcase(source: TestcaseText, parsed: ParsedTestcase, code?: HostedCode): Testcase {
+  const { file } = source;
+  const { attach = (scenario) => scenario, bundle }: Partial<HostedCode> = code ?? {};
+  return {
     file,
     ...getVariation(source),
     name: testcaseName(file),
-    kind,
-    seed,
-    build: (runSeed: number) => build(runSeed),
-    source,
-  } as const;
-  const code = hooks.loadSystem(parsed, source) ?? loadProtocol(parsed, source, inProcessProtocol);
-  // Without code of their own, the nodes run the built-in store.
-  if (code === undefined) return testcase;
-  const hosted: UnmeasuredTestcase = {
-    ...testcase,
-    source: code.bundle === undefined ? source : { ...source, program: code.bundle },
-    build: (runSeed, baseline, choice) => {
-      const scenario = build(runSeed, baseline, choice);
-      return { ...scenario, protocol: { ...code.protocol, ...scenario.protocol } };
-    },
-  };
-  if (baselineNeeds) return hooks.withMeasurement(hosted, baselineNeeds);
-  return {
-    ...hosted,
-    build: (runSeed) => hosted.build(runSeed),
-    buildWith: (runSeed, choice) => hosted.build(runSeed, undefined, choice),
+    kind: isScenarioFile(file) ? 'scenario' : 'classic',
+    seed: parsed.seed ?? DEFAULT_SEED,
+    build: (seed) => attach(parsed.build(seed)),
+    source: bundle === undefined ? source : { ...source, program: bundle },
   };
 }
 
-function loadProtocol(
+/** Returns undefined unless the file names a custom protocol. */
+export function loadProtocol(
   { protocol: file }: ParsedTestcase,
   source: TestcaseText,
   inProcess: ProtocolProgram | undefined,
 ): HostedCode | undefined {
   if (file === undefined) return undefined;
-  if (inProcess !== undefined) return { protocol: { file, program: inProcess } };
+  const attachTo =
+    (program: ProtocolProgram): HostedCode['attach'] =>
+    (scenario) => ({ ...scenario, protocol: { file, program } });
+  if (inProcess !== undefined) return { attach: attachTo(inProcess) };
   const bundle = source.program ?? bundleProtocol(source.file, file);
-  return { protocol: { file, program: loadProgram(bundle, file) }, bundle };
+  return { attach: attachTo(loadProgram(bundle, file)), bundle };
 }
 
 /** A classic testcase may lose keys as it is written. With `--loss` or `--set`, the command line must allow that. */

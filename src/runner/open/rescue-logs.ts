@@ -12,7 +12,6 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { nameServiceHosts } from '../../sim/scenario/services.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { formatHostLogLine, toLogLines } from '../run/host-log.ts';
-import { runsServices } from '../run/scenario-kind.ts';
 
 /** `read` returns when this process has died. The reader of standard error may be gone by then. */
 const RESCUE_SCRIPT = `trap '' PIPE; read _
@@ -26,7 +25,7 @@ export function rescueLogs<Result>(
   play: (onEvent?: (event: RareEvent) => void) => Result,
 ): Result {
   const temporary =
-    folder && runsServices(scenario) && attempt(() => mkdtempSync(join(tmpdir(), 'orrery-logs-')));
+    folder && scenario.system?.openHostLogs && attempt(() => mkdtempSync(join(tmpdir(), 'orrery-logs-')));
   if (!temporary) return play();
   const names = nameServiceHosts(scenario.hosts);
   // In its own session, the shell does not get the Ctrl-C. Without a shell, the run just goes on.

@@ -6,6 +6,7 @@ import { findSimilarName } from '../../base/lib/similar-name.ts';
 import { applicationCommand } from '../../base/os/home.ts';
 import { badUsage } from '../../base/os/user-error.ts';
 import { buildScenario } from '../../sim/scenario/build.ts';
+import type { FileExtension } from '../../sim/scenario/extension.ts';
 import { SHORTHANDS } from '../../sim/scenario/file/check.ts';
 import type { ScenarioFile } from '../../sim/scenario/file/scenario-fields.ts';
 import { readYaml } from '../../sim/scenario/file/yaml-text.ts';
@@ -31,12 +32,14 @@ const NAMES = [...SCENARIO_NAMES, ...SETTING_NAMES];
 const EMPTY_CLASSIC_SCENARIO = '{ title: classic, profile: classic }';
 
 /** @throws UserError, ScenarioError */
-export function prepareVariedTestcase(source: TestcaseText): Testcase {
+export function prepareVariedTestcase(source: TestcaseText, extension?: FileExtension): Testcase {
   const { file, loss, set = {} } = source;
   for (const name of Object.keys(set)) checkName(name);
   if (loss !== undefined && 'loss' in set)
     throw badUsage('--loss and --set loss mean the same; give only one');
-  const { seed = DEFAULT_SEED, build } = isScenarioFile(file) ? varyScenario(source) : varyClassic(source);
+  const { seed = DEFAULT_SEED, build } = isScenarioFile(file)
+    ? varyScenario(source, extension)
+    : varyClassic(source);
   const kind = isScenarioFile(file) || build().grading === undefined ? 'scenario' : 'classic';
   return { file, ...getVariation(source), name: testcaseName(file), kind, seed, build, source };
 }
@@ -62,12 +65,15 @@ function varyClassic({ file, text, loss, set = {} }: TestcaseText): ParsedTestca
   });
 }
 
-function varyScenario({ file, text, loss, set = {} }: TestcaseText): ParsedTestcase {
+function varyScenario(
+  { file, text, loss, set = {} }: TestcaseText,
+  extension: FileExtension | undefined,
+): ParsedTestcase {
   if (loss !== undefined)
     throw badUsage(
       `${file}: --loss is for classic testcases, *.conf; in a scenario, add to faults: { at: 50, loss: ${formatPercent(parseLoss(loss))}, until: 300 }`,
     );
-  const varied = applyValues(text, file, set);
+  const varied = applyValues(text, file, set, extension);
   return { seed: varied.seed, build: (seed = varied.seed) => buildScenario(varied, seed) };
 }
 
@@ -80,9 +86,9 @@ function parseLoss(loss: string): Ratio {
 }
 
 /** Parses a scenario file as if it had these values. */
-function applyValues(text: string, file: string, set: StatedValues): ScenarioFile {
-  const original = parseScenario(text, file);
-  if (original.protocol !== undefined || original.services !== undefined)
+function applyValues(text: string, file: string, set: StatedValues, extension?: FileExtension): ScenarioFile {
+  const original = parseScenario(text, file, extension);
+  if ((original.protocol ?? original.system) !== undefined)
     throw badUsage(
       `${file}: --set is for the built-in store, which this scenario does not run; edit the file instead`,
     );
@@ -93,7 +99,7 @@ function applyValues(text: string, file: string, set: StatedValues): ScenarioFil
     sections[section] = { ...sections[section], [field]: parseValue(stated) };
   }
   const varied = catchError(ScenarioError, () => {
-    const changed = validateScenario({ value: sections, positions });
+    const changed = validateScenario({ value: sections, positions }, extension);
     requireFittingDesign(changed, positions);
     return changed;
   });

@@ -6,6 +6,7 @@ import type { Tick } from '../../base/model/time.ts';
 import type { SingleModel } from '../../check/consistency/check-model.ts';
 import { type EventOf, getReadValue } from '../../check/trace/trace-index.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { runsBuiltInStore } from '../../sim/scenario/scenario.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { type ClientHistory, chooseHistoryModel } from './client-history.ts';
 
@@ -52,7 +53,8 @@ export function isExpiry(event: RareEvent): boolean {
  */
 function listExpiries(events: readonly RareEvent[], scenario: Scenario): readonly EventOf<'requested'>[] {
   // A custom protocol keeps time in its own way.
-  const tolerance = hasWrongClocks(scenario) || scenario.protocol ? Infinity : CLOCK_TOLERANCE_TICKS;
+  const tolerance =
+    hasWrongClocks(scenario) || !runsBuiltInStore(scenario) ? Infinity : CLOCK_TOLERANCE_TICKS;
   const isRegister = chooseHistoryModel(scenario) === 'register';
   return events
     .flatMap((event): EventOf<'requested'>[] => {

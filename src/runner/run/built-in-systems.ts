@@ -16,21 +16,20 @@ import { connectClients } from './connect-clients.ts';
 import type { System } from './system.ts';
 
 /** @throws CustomProtocolError if the scenario names code that is not loaded */
-export function findSystem({ protocol }: Scenario): System {
+export function findSystem({ protocol, system }: Scenario): System {
+  if (system !== undefined) return { createHosting: system.createHosting ?? refuseUnloaded(system.name) };
   if (protocol === undefined) return STORE;
   if (protocol.speaks === 'maelstrom') return hostMaelstrom(protocol);
   const { file, program, ownNode } = protocol;
-  if (isSystem(program)) return program;
-  // The player has only the name of the file, unless `orrery play` serves its code.
-  if (!isProtocol(program))
-    throw new CustomProtocolError(
-      `${file} is not loaded; run the testcase on the command line, or open it with orrery play`,
-    );
-  return ownNode === undefined ? hostProtocol(protocol, program) : hostOwnNode(protocol, program);
+  if (!isProtocol(program)) return refuseUnloaded(file);
+  return ownNode === undefined ? hostProtocol(program) : hostOwnNode(protocol, program);
 }
 
-function isSystem(code: LoadedCode | undefined): code is LoadedCode & System {
-  return code !== undefined && 'createHosting' in code;
+/** The player has only the name of the code, unless `orrery play` serves it. */
+function refuseUnloaded(name: string): never {
+  throw new CustomProtocolError(
+    `${name} is not loaded; run the testcase on the command line, or open it with orrery play`,
+  );
 }
 
 function isProtocol(code: LoadedCode | undefined): code is ProtocolProgram {
@@ -51,12 +50,12 @@ function hostMaelstrom(protocol: CustomProtocol): System<MaelstromNode> {
   };
 }
 
-function hostProtocol({ onError }: CustomProtocol, program: ProtocolProgram): System<ProtocolNode> {
+function hostProtocol(program: ProtocolProgram): System<ProtocolNode> {
   return {
     createHosting: (run) =>
       new ProtocolHosting(
         program,
-        onError,
+        run.scenario.onError,
         run.world,
         connectClients(run),
         run.scenario,

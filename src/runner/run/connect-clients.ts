@@ -5,7 +5,7 @@ import { aimsAtLeader, LeaderWatch } from '../../sim/clients/leader-watch.ts';
 import { RequestQueue } from '../../sim/clients/request-queue.ts';
 import { findFirstFreeRequestId, isAtomicKind } from '../../sim/scenario/workload.ts';
 import { AtomicRequests } from '../../store/simulated/atomic-requests.ts';
-import { FinalReads, type Processes } from './recovery/final-reads.ts';
+import { FinalReads } from './recovery/final-reads.ts';
 import type { NewRun } from './system.ts';
 
 /** Returns the queue between the clients and all nodes, with a workload that starts at once. */
@@ -24,13 +24,15 @@ export function createQueue({ scenario, world, recorder }: NewRun): RequestQueue
     : new RequestQueue(world, recorder);
 }
 
-export function planFinalReads(
-  { scenario, world, recorder, options }: NewRun,
-  queue: RequestQueue,
-  processes?: Processes,
-): void {
+export function planFinalReads({ scenario, world, recorder, options }: NewRun, queue: RequestQueue): void {
   if (scenario.workload?.finalReads && !options.isDriven)
-    queue.finalReads = new FinalReads(scenario, world, queue, recorder, processes);
+    queue.finalReads = new FinalReads(
+      scenario,
+      world,
+      queue,
+      recorder,
+      scenario.system?.watchProcesses?.(world),
+    );
 }
 
 /**

@@ -1,12 +1,13 @@
 import type { ClientHost } from '../../check/trace/clients.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { findCode, type Scenario } from '../../sim/scenario/scenario.ts';
 import { nameServiceHosts } from '../../sim/scenario/services.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 
 /** Lists the hosts that the checker `clients` judges. The status of a command is all that it reports. */
-export function listClientHosts({ hosts, startup, expectations, protocol }: Scenario): readonly ClientHost[] {
+export function listClientHosts(scenario: Scenario): readonly ClientHost[] {
+  const { hosts, startup, expectations } = scenario;
   // With a fixed end, a client with a file may be a worker that runs for ever, if something else judges the run.
-  const hasOtherJudge = expectations.length > 0 || protocol?.program?.hasAlways === true;
+  const hasOtherJudge = expectations.length > 0 || findCode(scenario)?.hasAlways === true;
   const names = nameServiceHosts(hosts);
   return hosts.flatMap(({ number, process }): readonly ClientHost[] => {
     if (process?.role === undefined) return [];

@@ -1,9 +1,9 @@
 import { catchError } from '../../base/lib/attempt.ts';
 import type { PointsTable } from '../../check/points-table.ts';
-import type { Played } from '../../sim/nemesis/interpreter.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { findCode } from '../../sim/scenario/scenario.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
-import type { SimulationOptions } from '../../sim/world/simulation-options.ts';
+import type { Played, SimulationOptions } from '../../sim/world/simulation-options.ts';
 import { RunGrader } from '../../store/course/run-grader.ts';
 import { ExperimentMeter } from '../../store/facts/experiment-meter.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
@@ -57,7 +57,7 @@ export function playRun(
 ): RunRecord {
   const judge = new Judge(scenario);
   const grader = scenario.grading === undefined ? undefined : new RunGrader(scenario.grading, scenario);
-  const goals = new Set(scenario.protocol?.program?.goals);
+  const goals = new Set(findCode(scenario)?.goals);
   const reachedGoals = new Set<string>();
   const onRareEvent = (event: RareEvent): void => {
     const note = event.kind === 'noted' ? event.note : undefined;

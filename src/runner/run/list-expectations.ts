@@ -6,13 +6,12 @@ import {
   type Expectation,
   OWN_NODE_CHECKERS,
   PROTOCOL_CHECKERS,
-  REQUIRED_SERVICE_CHECKERS,
   REQUIRED_STORE_CHECKERS,
   UNCHECKED,
 } from '../../sim/scenario/expectation.ts';
 import { listPromises } from '../../sim/scenario/promises.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { SERVICES_PLACEHOLDER } from '../../sim/scenario/services.ts';
+import { runsBuiltInStore } from '../../sim/scenario/scenario.ts';
 import { findAtomicWorkload } from '../../sim/scenario/workload.ts';
 import { judgeFutileActions } from './recovery/count-actions.ts';
 import { judgePanics } from './recovery/judge-panics.ts';
@@ -29,7 +28,7 @@ export function listExpectations(scenario: Scenario, trace: TraceIndex): readonl
   const hasEvidence = (checker: CheckerName): boolean =>
     trace.recoveryEnded !== undefined || (checker === 'register' && scenario.workload?.reads.numerator !== 0);
   const applies = (checker: CheckerName): boolean =>
-    scenario.protocol === undefined ? trace.requests.size > 0 : hasEvidence(checker);
+    runsBuiltInStore(scenario) ? trace.requests.size > 0 : hasEvidence(checker);
   const expectations = listPromises(scenario).filter(
     ({ checker, isImplied }) => !isImplied || applies(checker),
   );
@@ -67,16 +66,12 @@ function listRequiredCheckers(
   if (hosts.some(({ process }) => process?.role !== undefined)) checkers.push('clients');
   if (scenario.workload?.watch && scenario.workload.target) checkers.push('watches');
   if (scenario.race !== undefined) checkers.push('races');
-  // Check the assertions of services if they have any, or if nothing else would judge the run.
-  const hasAssertions =
-    protocol?.program?.hasAlways === true || trace.passedAssertions.size + trace.failedAssertions.length > 0;
   const ownChecker = findAtomicWorkload(scenario.workload?.kind)?.checker;
   const hasOtherJudge =
     promises.length > 0 ||
     ownChecker !== undefined ||
     hosts.some(({ process }) => process?.role === 'client');
-  if (protocol?.file === SERVICES_PLACEHOLDER && (hasAssertions || !hasOtherJudge))
-    checkers.push(...REQUIRED_SERVICE_CHECKERS);
+  checkers.push(...(scenario.system?.listCheckers?.(scenario, trace, hasOtherJudge) ?? []));
   if (expectedReads(scenario).size > 0) checkers.push('expected-reads');
   if (expectedAnswers(scenario).size > 0) checkers.push('expected-answers');
   if (ownChecker !== undefined) checkers.push(ownChecker);
@@ -85,14 +80,14 @@ function listRequiredCheckers(
     ...checkers,
     ...REQUIRED_STORE_CHECKERS.filter(
       (checker) =>
-        protocol === undefined ||
-        (protocol.ownNode ? OWN_NODE_CHECKERS : PROTOCOL_CHECKERS).includes(checker),
+        runsBuiltInStore(scenario) ||
+        (protocol?.ownNode ? OWN_NODE_CHECKERS : PROTOCOL_CHECKERS).includes(checker),
     ),
   ];
 }
 
-export function judgesPanics({ baseline, protocol }: Scenario): boolean {
-  return baseline?.norm !== undefined && protocol?.onError === undefined;
+export function judgesPanics({ baseline, onError }: Scenario): boolean {
+  return baseline?.norm !== undefined && onError === undefined;
 }
 
 function usesStore({ workload, acts }: Scenario): boolean {

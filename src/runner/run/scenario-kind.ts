@@ -8,9 +8,9 @@ export function runsMaelstrom({ protocol }: Scenario): boolean {
   return protocol?.speaks !== undefined;
 }
 
-/** Whether the hosts run the user's services, such as web servers. */
-export function runsServices({ hosts }: Scenario): boolean {
-  return hosts[0]?.process !== undefined;
+/** Whether the hosts run ordinary programs, which have no ring and no replication factor. */
+export function runsPrograms(scenario: Scenario): boolean {
+  return runsMaelstrom(scenario) || scenario.hosts.some(({ process }) => process !== undefined);
 }
 
 /** Whether any host runs a real program, as a Maelstrom node or as a service. */

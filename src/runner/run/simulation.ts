@@ -1,10 +1,9 @@
 import type { ServingNode } from '../../sim/clients/serving-node.ts';
-import { findScripts, Interpreter, type Played } from '../../sim/nemesis/interpreter.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { findCode, type Scenario } from '../../sim/scenario/scenario.ts';
 import { LossMeter } from '../../sim/trace/loss-meter.ts';
 import type { Recorder } from '../../sim/trace/recorder.ts';
 import { Simulation } from '../../sim/world/simulation.ts';
-import type { SimulationOptions } from '../../sim/world/simulation-options.ts';
+import type { Improviser, Played, SimulationOptions } from '../../sim/world/simulation-options.ts';
 import type { World } from '../../sim/world/world.ts';
 import { listSilenceTicks } from '../../store/simulated/detector-limits.ts';
 import { simulateWithTimeLimit } from '../../systems/protocol/time-limit.ts';
@@ -19,21 +18,21 @@ export function openSimulation(
   scenario: Scenario,
   recorder: Recorder,
   options: SimulationOptions = {},
-  interpreter = createInterpreter(scenario, options),
+  improviser = createImproviser(scenario, options),
 ): Simulation<ServingNode> {
-  interpreter?.observe(recorder);
+  improviser?.observe(recorder);
   if (scenario.expectations.some(({ checker }) => checker === 'detector-accuracy'))
     recorder.lossMeter = new LossMeter(listSilenceTicks(scenario));
   return new Simulation<ServingNode>(
     scenario,
     recorder,
     (world) => findSystem(scenario).createHosting({ scenario, world, recorder, options }),
-    interpreter ? { ...options, improvise: interpreter.improvise } : options,
+    improviser ? { ...options, improvise: improviser.improvise } : options,
   );
 }
 
-function createInterpreter(scenario: Scenario, options: SimulationOptions): Interpreter | undefined {
-  return findScripts(scenario) && !options.isDriven ? new Interpreter(scenario, options.masks) : undefined;
+function createImproviser(scenario: Scenario, options: SimulationOptions): Improviser | undefined {
+  return options.isDriven ? undefined : scenario.system?.createImproviser?.(scenario, options);
 }
 
 export interface EndListeners {
@@ -50,7 +49,7 @@ export function playSimulation(
   options: SimulationOptions = {},
   { onPlayed, onEnd }: EndListeners = {},
 ): World<ServingNode> {
-  const protocolCode = scenario.protocol?.program;
+  const protocolCode = findCode(scenario);
   if (protocolCode === undefined) {
     const simulation = openSimulation(scenario, recorder, options);
     try {
@@ -63,10 +62,10 @@ export function playSimulation(
   }
   // A custom protocol runs under a watchdog, which opens a second simulation to locate an endless loop.
   const simulations: Simulation<ServingNode>[] = [];
-  const interpreter = createInterpreter(scenario, options);
+  const improviser = createImproviser(scenario, options);
   const openRun = (runRecorder?: Recorder) => {
     const simulation = runRecorder
-      ? openSimulation(scenario, runRecorder, options, interpreter)
+      ? openSimulation(scenario, runRecorder, options, improviser)
       : openSimulation(scenario, createRecorder(), options);
     simulations.push(simulation);
     return simulation;
@@ -77,7 +76,7 @@ export function playSimulation(
     return world;
   } finally {
     for (const simulation of simulations) closeSimulation(simulation);
-    if (interpreter) onPlayed?.(interpreter.played);
+    if (improviser) onPlayed?.(improviser.played);
   }
 }
 

@@ -9,6 +9,6 @@
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 
 /** Frees the processes and folders of all snapshots of a loaded testcase. Its next run starts anew. */
-export function dropSnapshots({ protocol }: Scenario): void {
-  protocol?.program?.dropSnapshots?.();
+export function dropSnapshots({ system }: Scenario): void {
+  system?.code?.dropSnapshots?.();
 }

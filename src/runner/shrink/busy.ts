@@ -2,7 +2,6 @@
 
 import { type Act, isBusyAct } from '../../sim/scenario/act.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { findExplainer } from '../explain/explainer.ts';
 import { sortActs } from './act-groups.ts';
 import type { ShrinkSearch } from './search.ts';
 
@@ -30,7 +29,7 @@ export function isolateStall(search: ShrinkSearch): void {
   const { best, failure } = search;
   const { number } = best.acts.find((act) => act.kind === 'preempt' && act.ticks > 0 && !act.times) ?? {};
   if (number === undefined || search.isOutOfBudget) return;
-  const stalls = findExplainer(best)?.rankStalls(best, failure?.row?.witness?.events) ?? [];
+  const stalls = best.system?.explainer?.rankStalls(best, failure?.row?.witness?.events) ?? [];
   const suspects = stalls
     .filter(({ place }, index, all) => all.findIndex((other) => other.place === place) === index)
     .slice(0, SUSPECTED_PLACES);

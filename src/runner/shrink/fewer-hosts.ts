@@ -2,7 +2,7 @@ import type { Act } from '../../sim/scenario/act.ts';
 import { withoutNode } from '../../sim/scenario/maelstrom/topology.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { isWorkloadHost, withDefaultProcessors } from '../../sim/scenario/services.ts';
-import { runsMaelstrom, runsServices } from '../run/scenario-kind.ts';
+import { runsPrograms } from '../run/scenario-kind.ts';
 import { changeHosts } from './act-hosts.ts';
 import type { ShrinkSearch } from './search.ts';
 
@@ -12,15 +12,15 @@ const DEFAULT_REPLICAS = 3;
 /**
  * Shrinking pass that tries to remove each host, last to first, and renumbers the hosts above it. A store
  * keeps at least as many hosts as its replication factor, since it would behave differently with fewer.
+ * @param extraSeeds how many more seeds a candidate may try
  */
-export function removeHosts(search: ShrinkSearch): void {
-  const runsPrograms = runsMaelstrom(search.best) || runsServices(search.best);
-  const minHosts = runsPrograms ? 1 : (search.best.settings.replicas ?? DEFAULT_REPLICAS);
+export function removeHosts(search: ShrinkSearch, extraSeeds = 0): void {
+  const minHosts = runsPrograms(search.best) ? 1 : (search.best.settings.replicas ?? DEFAULT_REPLICAS);
   for (let host = countOwnHosts(search.best); host >= 1 && countOwnHosts(search.best) > minHosts; host -= 1) {
     // Without a service, whoever needs it would wait for ever in any case.
     if (search.checker === 'no-hang' && isLastOfService(search.best, host)) continue;
     const candidate = removeHost(search.best, host);
-    if (candidate !== undefined) tryWithSeveralSeeds(search, candidate);
+    if (candidate !== undefined) tryWithSeveralSeeds(search, candidate, extraSeeds);
   }
 }
 
@@ -39,15 +39,7 @@ export function removeWorkload(scenario: Scenario): Scenario | undefined {
     });
 }
 
-/** Number of additional seeds to try when the hosts run the user's services. */
-const EXTRA_SEEDS = 8;
-
-/**
- * Tries a candidate, and for services retries with other seeds. A process's random numbers depend on its host
- * number, so after renumbering, the same failure may need a different seed.
- */
-function tryWithSeveralSeeds(search: ShrinkSearch, candidate: Scenario): void {
-  const extraSeeds = runsServices(candidate) ? EXTRA_SEEDS : 0;
+function tryWithSeveralSeeds(search: ShrinkSearch, candidate: Scenario, extraSeeds: number): void {
   for (let seedOffset = 0; seedOffset <= extraSeeds; seedOffset += 1)
     if (search.keepIfFails({ ...candidate, seed: candidate.seed + seedOffset })) return;
 }

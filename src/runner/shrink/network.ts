@@ -7,7 +7,6 @@ import { getLinkFault } from '../../sim/scenario/faults/link-faults.ts';
 import { estimateMaxLatency } from '../../sim/scenario/faults/links/latency.ts';
 import type { LatencyShape } from '../../sim/scenario/faults/links/latency-shape.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { runsServices } from '../run/scenario-kind.ts';
 import { changeActs, removeActGroups } from './act-groups.ts';
 import { minimizeNumber } from './ddmin.ts';
 import { toPacketFaults } from './packets.ts';
@@ -31,18 +30,6 @@ export function simplifyLatency(search: ShrinkSearch): void {
   if (latency.kind !== 'uniform' && !tryLatency({ kind: 'uniform', min: 1, max: maxLatency })) return;
   // A maximum of 1 was tried first.
   minimizeNumber(maxLatency, /* min */ 2, (max) => tryLatency({ kind: 'uniform', min: 1, max }));
-}
-
-/** Has each write to a connection arrive as one read, unless the failure needs reads that are merged or split. */
-export function keepWritesWhole(search: ShrinkSearch): void {
-  const { best } = search;
-  if (runsServices(best) && best.network.reads === undefined)
-    search.keepIfFails({ ...best, network: { ...best.network, reads: 'whole' } });
-}
-
-export function removeStalls(search: ShrinkSearch): void {
-  const { best } = search;
-  if (best.network.stalls) search.keepIfFails({ ...best, network: { ...best.network, stalls: false } });
 }
 
 /** A result with more single-packet faults than this is harder to read than the random fault. */

@@ -4,7 +4,6 @@ import { NETWORK_FAULTS } from '../../sim/scenario/expand/acts.ts';
 import { NUMBERS_PER_ENTRY } from '../../sim/scenario/expand/expansion.ts';
 import type { HostSelector } from '../../sim/scenario/host-selector.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { runsServices } from '../run/scenario-kind.ts';
 import { groupActs, isHealing, sortActs } from './act-groups.ts';
 import type { ShrinkSearch } from './search.ts';
 
@@ -14,8 +13,7 @@ const HOSTS_STARTED_PER_TICK = 4;
 /** Resets the hosts' start ticks to the default, and drops the scenario's remarks. */
 export function resetStartTicksAndRemarks(search: ShrinkSearch): void {
   const { best } = search;
-  // Hosts that run the user's services keep their start ticks, as do Maelstrom's built-in services below.
-  if (runsServices(best)) return;
+  // Maelstrom's built-in services keep their start ticks.
   const hosts = best.hosts.map((host, index) =>
     host.service === undefined ? { ...host, startTick: Math.floor(index / HOSTS_STARTED_PER_TICK) } : host,
   );

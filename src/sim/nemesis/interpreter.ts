@@ -4,8 +4,9 @@ import { must } from '../../base/lib/assert.ts';
 import type { Act } from '../scenario/act.ts';
 import type { CrashPoint, RareWork, Scripts } from '../scenario/rounds/scripts.ts';
 import type { Scenario } from '../scenario/scenario.ts';
+import { findScripts } from '../scenario/scenario.ts';
 import type { Recorder } from '../trace/recorder.ts';
-import type { LeaderFinder, SecretMasks } from '../world/simulation-options.ts';
+import type { Improviser, LeaderFinder, Played, SecretMasks } from '../world/simulation-options.ts';
 import { ActLog } from './act-log.ts';
 import { ExtraClient } from './client.ts';
 import { Context, type Ticks } from './context.ts';
@@ -15,14 +16,13 @@ import type { Moment } from './moments.ts';
 import { Nemesis, type Outage } from './nemesis.ts';
 import { startScripts } from './start-scripts.ts';
 
-/** What a run has played. Without scripts, only `scenario` is set. */
-export interface Played {
-  /** It lists all acts, and repeats the run without any script. */
-  readonly scenario: Scenario;
-  readonly outages?: readonly Outage[];
-  /** The kinds of moments at which a fault could have been aimed. */
-  readonly moments?: readonly Moment[];
-  readonly hits?: Hits;
+declare module '../world/simulation-options.ts' {
+  interface Played {
+    readonly outages?: readonly Outage[];
+    /** The kinds of moments at which a fault could have been aimed. */
+    readonly moments?: readonly Moment[];
+    readonly hits?: Hits;
+  }
 }
 
 export interface Hits {
@@ -45,16 +45,11 @@ interface RareHits {
   readonly lacksActionInOutage?: boolean;
 }
 
-/** A store that its baseline could not start gets no faults. */
-export function findScripts({ roundLimits, baseline }: Scenario): Scripts | undefined {
-  return baseline?.obstacle === undefined ? roundLimits?.scripts : undefined;
-}
-
 export function withScripts(scenario: Scenario, scripts: Scripts | undefined): Scenario {
   return { ...scenario, roundLimits: { ...must(scenario.roundLimits, 'rounds'), scripts } };
 }
 
-export class Interpreter implements Stage {
+export class Interpreter implements Stage, Improviser {
   readonly context: Context;
   readonly nemesis: Nemesis;
   readonly client: ExtraClient;

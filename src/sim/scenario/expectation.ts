@@ -135,9 +135,6 @@ export const OWN_NODE_CHECKERS: readonly CheckerName[] = [
   'staleness',
 ];
 
-/** Checkers that always run for scenarios with `services`, whether or not `expect` lists them. */
-export const REQUIRED_SERVICE_CHECKERS: readonly CheckerName[] = ['always'];
-
 /** Checkers that always run for the built-in store, whether or not `expect` lists them. */
 export const REQUIRED_STORE_CHECKERS: readonly CheckerName[] = [
   'one-outcome',

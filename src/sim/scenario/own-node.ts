@@ -1,7 +1,7 @@
 /** What a scenario demands of an own node. None of this comes from the settings of the built-in store. */
 
 import { majorityOf } from '../../base/lib/numbers.ts';
-import type { Scenario } from './scenario.ts';
+import { runsBuiltInStore, type Scenario } from './scenario.ts';
 
 /** The time in which a node must reply, or finish its repairs. The classic testcases leave at least 400 ticks. */
 export const SETTLE_TICKS = 300;
@@ -53,6 +53,6 @@ export function findOwnQuorums({ protocol }: Pick<Scenario, 'protocol'>): Quorum
 }
 
 /** Whether the hosts run a key-value store that observers can look into: the built-in one, or an own node. */
-export function runsStore({ protocol }: Pick<Scenario, 'protocol'>): boolean {
-  return protocol === undefined || protocol.ownNode !== undefined;
+export function runsStore(scenario: Pick<Scenario, 'protocol' | 'system'>): boolean {
+  return runsBuiltInStore(scenario) || scenario.protocol?.ownNode !== undefined;
 }

@@ -7,6 +7,7 @@
 
 import { type CheckerName, type Expectation, RECOVERY_CHECKERS, UNCHECKED } from './expectation.ts';
 import type { Scenario } from './scenario.ts';
+import { runsBuiltInStore } from './scenario.ts';
 import { isAtomicKind } from './workload.ts';
 
 /** A lost write fails these, so a scenario that expects one of them to fail says that data may be lost. */
@@ -31,7 +32,7 @@ function listImplied(scenario: Scenario): readonly Expectation[] {
   const { workload, recoveryTicks } = scenario;
   const toPromise = (checker: CheckerName): Expectation => ({ checker, wanted: 'holds' });
   const ofRecovery = recoveryTicks === undefined ? [] : RECOVERY_CHECKERS.map(toPromise);
-  if (scenario.protocol === undefined && !allowsLoss(scenario) && !isAtomicKind(workload?.kind))
+  if (runsBuiltInStore(scenario) && !allowsLoss(scenario) && !isAtomicKind(workload?.kind))
     return [...ofRecovery, { checker: 'register', wanted: 'promised', isImplied: true }];
   if (workload?.target === undefined || expectsLoss(scenario)) return ofRecovery;
   const implied: Expectation[] = [...ofRecovery];

@@ -1,4 +1,4 @@
-import { must } from '../../base/lib/assert.ts';
+import { assert } from '../../base/lib/assert.ts';
 import { majorityOf } from '../../base/lib/numbers.ts';
 import type { Ratio } from '../../base/lib/ratio.ts';
 import { getLargerQuorum } from '../../base/model/quorums.ts';
@@ -6,7 +6,6 @@ import type { Baseline } from './baseline.ts';
 import { listHosts } from './expand/choose-hosts.ts';
 import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY } from './expand/expansion.ts';
 import { getSwarmHealTick } from './expand/schedule.ts';
-import { planServices, planStartup } from './expand/services.ts';
 import type { FaultEntry } from './faults/entry-types.ts';
 import type { LatencyShape } from './faults/links/latency-shape.ts';
 import { DEFAULT_REPLICAS } from './file/cluster-fields.ts';
@@ -15,7 +14,6 @@ import type { ScenarioFile } from './file/scenario-fields.ts';
 import type { SwarmRanges } from './file/swarm-fields.ts';
 import type { SwarmTargets } from './swarm/fault-generator.ts';
 import { FAULT_GENERATORS, SWARM_KINDS, type SwarmKind } from './swarm/kinds.ts';
-import { type PlannedFault, planServiceFaults, SPARES_CLIENTS } from './swarm/service-faults.ts';
 import { SwarmRandom } from './swarm/swarm-random.ts';
 
 /** Hosts are shuffled by sorting on random keys below this bound, which is large enough to make ties rare. */
@@ -50,7 +48,7 @@ export function randomizeSwarm(file: ScenarioFile, seed: number, baseline: Basel
   if (swarm === undefined) return file;
   // Scenarios with services only get a random network and faults. The other sections configure the store.
   const isRandom = (section: string) =>
-    !fieldsInFile.includes(section) && (file.services === undefined || section === 'network');
+    !fieldsInFile.includes(section) && (file.system === undefined || section === 'network');
   const random = new SwarmRandom(seed);
   const completeFile: ScenarioFile = {
     ...file,
@@ -63,7 +61,9 @@ export function randomizeSwarm(file: ScenarioFile, seed: number, baseline: Basel
     ...(isRandom('workload') && { workload: drawWorkload(file, swarm, random) }),
     ...(isRandom('expect') && { expect: DEFAULT_EXPECTATIONS }),
   };
-  if (swarm.rounds !== undefined) return must(file.expandRounds, 'a nemesis')(completeFile, seed, baseline);
+  const drawn = file.extension?.drawFaults(completeFile, seed, baseline);
+  if (drawn !== undefined) return drawn;
+  assert(swarm.rounds === undefined, 'rounds are read with the extension of the tester');
   return { ...completeFile, faults: [...completeFile.faults, ...drawFaults(completeFile, swarm, random)] };
 }
 
@@ -155,42 +155,8 @@ function drawWorkload(
   };
 }
 
-/** Clients report the results, so they are victims only of the faults that they outlive. */
-function chooseServiceTargets(file: ScenarioFile, kind: SwarmKind, random: SwarmRandom): SwarmTargets {
-  const hosts = listHosts({ hostCount: file.cluster.nodes });
-  const services = planServices({ services: file.services ?? {} });
-  const victims = SPARES_CLIENTS.includes(kind)
-    ? services.flatMap(({ number, process }) => (process?.spared ? [] : [number]))
-    : hosts;
-  // Faults that hit several hosts take them from the front of the list, so rotate it at random.
-  const firstIndex = random.dice('victims').below(Math.max(1, victims.length));
-  return {
-    victims: [...victims.slice(firstIndex), ...victims.slice(0, firstIndex)],
-    untouched: hosts.filter((host) => !victims.includes(host)),
-    newcomers: [],
-    runsServices: true,
-  };
-}
-
-function drawServiceFaults(
-  file: ScenarioFile,
-  ranges: SwarmRanges,
-  random: SwarmRandom,
-): readonly FaultEntry[] {
-  const limits = {
-    kinds: ranges.faults,
-    most: ranges.most,
-    healTick: getSwarmHealTick(file),
-    startup: planStartup(file),
-  };
-  return planServiceFaults(limits, random).flatMap((fault, index) =>
-    drawFault(fault, index, chooseServiceTargets(file, fault.kind, random), file, random),
-  );
-}
-
 /** Enables each allowed kind of fault by a coin flip, and draws one or more faults of each enabled kind. */
 function drawFaults(file: ScenarioFile, ranges: SwarmRanges, random: SwarmRandom): readonly FaultEntry[] {
-  if (file.services !== undefined) return drawServiceFaults(file, ranges, random);
   const targets = chooseTargets(file, ranges, random);
   return SWARM_KINDS.flatMap((kind) => {
     if (!isEnabled(kind, ranges, random)) return [];
@@ -229,8 +195,14 @@ function chooseTargets(file: ScenarioFile, ranges: SwarmRanges, random: SwarmRan
   return { victims, untouched: shuffledHosts.slice(victimCount), newcomers };
 }
 
+export interface PlannedFault {
+  readonly kind: SwarmKind;
+  readonly at: number;
+  readonly until: number;
+}
+
 /** Draws the entries for one fault. Its act numbers depend only on its kind and its index in that kind. */
-function drawFault(
+export function drawFault(
   { kind, at, until }: PlannedFault,
   indexInKind: number,
   targets: SwarmTargets,

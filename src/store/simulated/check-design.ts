@@ -8,8 +8,8 @@ import type { ScenarioFile } from '../../sim/scenario/file/scenario-fields.ts';
 import type { ReportError } from '../../sim/scenario/file/with-check.ts';
 
 export function checkDesign(file: ScenarioFile, reportError: ReportError): void {
-  const { protocol, services, faults, swarm, expect } = file;
-  if ((protocol ?? services) !== undefined) return;
+  const { protocol, system, faults, swarm, expect } = file;
+  if ((protocol ?? system) !== undefined) return;
   const checkers = expect.filter(({ wanted }) => wanted !== UNCHECKED).map(({ checker }) => checker);
   if (file.settings.maxMemoryBytes === undefined && checkers.includes('memory-limit'))
     reportError(

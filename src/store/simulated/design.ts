@@ -4,6 +4,7 @@ import { joinWithAnd } from '../../base/lib/words.ts';
 import type { Profile } from '../../base/model/profile.ts';
 import { getQuorumSize } from '../../base/model/quorums.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { runsBuiltInStore } from '../../sim/scenario/scenario.ts';
 import { resolveSettings } from '../node/profiles.ts';
 import type { DetectorName } from '../node/settings.ts';
 import { listSilenceTicks } from './detector-limits.ts';
@@ -56,7 +57,7 @@ export function listStatedSettings({ statedSettings, settings }: Scenario): read
 
 /** Says how a run differs from the classic design of the README, other than by the settings that the user has stated. */
 export function formatUnstatedDesign(scenario: Scenario): string | undefined {
-  if (scenario.protocol !== undefined) return undefined;
+  if (!runsBuiltInStore(scenario)) return undefined;
   const design = resolveDesign(scenario);
   const classic = resolveDesign({ ...scenario, profile: 'classic', settings: {} });
   const stated = listStatedSettings(scenario);

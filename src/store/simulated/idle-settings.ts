@@ -2,6 +2,7 @@
 
 import { QUORUM_SETTINGS } from '../../base/model/quorums.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { runsBuiltInStore } from '../../sim/scenario/scenario.ts';
 import { hasCapacity } from '../node/cache/cache-settings.ts';
 import { resolveSettings } from '../node/profiles.ts';
 import type { Settings } from '../node/settings.ts';
@@ -94,7 +95,7 @@ export const DEPENDENCIES: readonly Dependency[] = [
 
 /** Returns a note for each. A value that only repeats what holds anyway gets none. */
 export function listIdleSettings(scenario: Scenario): readonly string[] {
-  if (scenario.protocol !== undefined) return [];
+  if (!runsBuiltInStore(scenario)) return [];
   const settings = resolveSettings(scenario);
   const stated = listStatedSettings(scenario);
   return DEPENDENCIES.filter(({ isMet }) => !isMet(settings)).flatMap(({ names, remedy }) =>

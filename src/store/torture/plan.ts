@@ -1,4 +1,5 @@
 import type { HostPlan, Scenario, SettingsOverrides } from '../../sim/scenario/scenario.ts';
+import { runsBuiltInStore } from '../../sim/scenario/scenario.ts';
 import { isAtomicKind, type WorkloadPlan } from '../../sim/scenario/workload.ts';
 import { getLastActNumber, repeatActs } from './repeat-acts.ts';
 import { TortureError } from './torture-error.ts';
@@ -38,9 +39,9 @@ export function planTorture(scenario: Scenario, options: TorturePlanOptions): Sc
     throw new TortureError(
       'its profile is classic, which models neither real time nor disks; allowed: scenarios of the profiles lan and drill',
     );
-  if (scenario.protocol !== undefined)
+  if (!runsBuiltInStore(scenario))
     throw new TortureError(
-      `torture supports only the built-in store; use the command run to simulate ${scenario.protocol.file}`,
+      `torture supports only the built-in store; use the command run to simulate ${scenario.protocol?.file ?? scenario.system?.name}`,
     );
   if (scenario.workload?.finalReads)
     throw new TortureError('torture has no rounds or final reads; use swarm: true, or the command sweep');

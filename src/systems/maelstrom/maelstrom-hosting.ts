@@ -41,7 +41,7 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
   readonly #env: Readonly<Record<string, string>>;
   /** Programs by host, spawned ahead of the first boot so that they all load in parallel. */
   readonly #preparedPrograms = new Map<number, SteppedProgram>();
-  readonly #onError: CustomProtocol['onError'];
+  readonly #onError: Scenario['onError'];
   readonly #date: Scenario['date'];
   readonly #hosts: Scenario['hosts'];
   readonly #names: HostNames;
@@ -52,8 +52,8 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
   readonly #nodes = new Map<number, ProgramNode>();
 
   constructor(
-    { hosts, date }: Scenario,
-    { file, runner, onError, env = {}, firstNode }: CustomProtocol,
+    { hosts, date, onError }: Scenario,
+    { file, runner, env = {}, firstNode }: CustomProtocol,
     world: World<MaelstromNode>,
     options: { readonly queue: RequestQueue; readonly recorder: Recorder },
   ) {

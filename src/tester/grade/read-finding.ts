@@ -6,7 +6,6 @@ import { isDeepStrictEqual } from 'node:util';
 import * as v from 'valibot';
 import { readTestcaseText } from '../../base/os/read-text.ts';
 import { badInput } from '../../base/os/user-error.ts';
-import { parseScenario } from '../../runner/open/parse/scenario-file.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
 import { EFFECTS } from '../../sim/nemesis/generators/rare-moments.ts';
 import { buildScenario } from '../../sim/scenario/build.ts';
@@ -17,6 +16,7 @@ import type { FaultEffect } from '../../sim/scenario/rounds/scripts.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { NearFinding } from '../explore/search/near.ts';
 import { listOwnActs } from '../explore/search/rounds/plan.ts';
+import { parseScenario } from '../scenario/read.ts';
 import { listSituations, planRun } from './search/situations.ts';
 
 const effect = v.picklist(Object.keys(EFFECTS) as FaultEffect[]);

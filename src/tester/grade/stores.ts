@@ -9,7 +9,6 @@ import { readTestcaseText } from '../../base/os/read-text.ts';
 import { badInput } from '../../base/os/user-error.ts';
 import { locateTestcase } from '../../runner/open/examples.ts';
 import { findTestcases, listEntries, listFilesBelow } from '../../runner/open/find.ts';
-import { parseScenario, readScenarioFile } from '../../runner/open/parse/scenario-file.ts';
 import { FOLDER_SCAN_EXTENSIONS as EXTENSIONS, isScenarioFile } from '../../runner/open/parse/testcase.ts';
 import { loadAll, loadClassicTestcase, type Testcase } from '../../runner/open/testcase.ts';
 import { testcaseName } from '../../runner/open/testcase-name.ts';
@@ -17,6 +16,7 @@ import { isMap } from '../../sim/scenario/file/schema-builders.ts';
 import { readYaml } from '../../sim/scenario/file/yaml-text.ts';
 import { ScenarioError } from '../../sim/scenario/scenario-error.ts';
 import { prepareTestcase } from '../load.ts';
+import { parseScenario, readScenarioFile } from '../scenario/read.ts';
 
 export interface NamedStore {
   /** Tells it from the other stores, and names its folder in the output. */

@@ -3,7 +3,6 @@ import type { NewRun } from '../../runner/run/system.ts';
 import { startAtomicClients } from '../../sim/clients/atomic-clients.ts';
 import type { RequestQueue } from '../../sim/clients/request-queue.ts';
 import { isAtomicKind } from '../../sim/scenario/workload.ts';
-import { watchProcesses } from './baseline/watch-processes.ts';
 import type { KernelNode } from './hosting/kernel-node.ts';
 import { ServiceHosting } from './hosting/service-hosting.ts';
 import type { ServicesCode } from './hosting/services-code.ts';
@@ -16,7 +15,7 @@ export function hostServices(code: ServicesCode, run: NewRun<KernelNode>): Servi
     scenario.workload?.target === undefined
       ? createQueue(run)
       : new WorkloadRequests(scenario, world, recorder);
-  planFinalReads(run, queue, watchProcesses(world));
+  planFinalReads(run, queue);
   const start = (): void => startClients(run, queue);
   const waitsForReady = scenario.startup?.timeFrom === 'ready';
   if (!waitsForReady) start();

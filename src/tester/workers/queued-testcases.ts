@@ -4,9 +4,9 @@ import { readTestcaseText } from '../../base/os/read-text.ts';
 import { badInput, badUsage } from '../../base/os/user-error.ts';
 import { isUserError } from '../../runner/open/internal-error.ts';
 import type { Testcase, TestcaseText } from '../../runner/open/testcase.ts';
-import { runsServices } from '../../runner/run/scenario-kind.ts';
 import type { QueuedTestcase } from '../../runner/search/queue/registry.ts';
 import { prepareTestcase } from '../load.ts';
+import { runsServices } from '../scenario/runs-services.ts';
 import { isWithin } from '../services/native/project.ts';
 import { describeDifference, hashProject } from './project-files.ts';
 

@@ -3,6 +3,7 @@ import { createFileSchema } from '../../../src/runner/open/parse/scenario-file.t
 import { MAX_HOST_COUNT } from '../../../src/sim/scenario/file/cluster-fields.ts';
 import { createEntrySchemas } from '../../../src/sim/scenario/file/fault-field.ts';
 import { createOutline, type Outline, type OutlineField } from '../../../src/sim/scenario/file/outline.ts';
+import { TESTER_FIELDS } from '../../../src/sim/scenario/file/tester-fields.ts';
 import { API_FIELDS } from '../../../src/sim/scenario/store-api.ts';
 import { resolveSettings } from '../../../src/store/node/profiles.ts';
 import { code, plain, table } from './table.ts';
@@ -15,7 +16,7 @@ const SHARED = ['at', 'until', 'number', 'fault'];
 
 /** The fields of a scenario file, or those below one of them. */
 export function fieldTable(below?: string): string {
-  const all = fieldsOf(createOutline(createFileSchema(MAX_HOST_COUNT)));
+  const all = fieldsOf(createOutline(createFileSchema(MAX_HOST_COUNT, TESTER_FIELDS)));
   if (below === undefined)
     return table(
       HEAD,
@@ -36,7 +37,7 @@ export function fieldTable(below?: string): string {
 
 /** The settings of the store. Their defaults are not in the schema, because they depend on the profile. */
 export function settingsTable(): string {
-  const all = fieldsOf(createOutline(createFileSchema(MAX_HOST_COUNT)));
+  const all = fieldsOf(createOutline(createFileSchema(MAX_HOST_COUNT, TESTER_FIELDS)));
   const { value } = must(
     all.find(({ name }) => name === 'settings'),
     'the field settings',

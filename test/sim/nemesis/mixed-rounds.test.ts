@@ -1,10 +1,11 @@
 import test from 'ava';
-import { readScenarioFile } from '../../../src/runner/open/parse/scenario-file.ts';
 import { groupActs } from '../../../src/runner/shrink/act-groups.ts';
-import { findScripts, Interpreter } from '../../../src/sim/nemesis/interpreter.ts';
+import { Interpreter } from '../../../src/sim/nemesis/interpreter.ts';
 import { mixRounds } from '../../../src/sim/nemesis/plan/select.ts';
+import { findScripts } from '../../../src/sim/scenario/scenario.ts';
 import { SWARM_KINDS } from '../../../src/sim/scenario/swarm/kinds.ts';
 import { SwarmRandom } from '../../../src/sim/scenario/swarm/swarm-random.ts';
+import { readScenarioFile } from '../../../src/tester/scenario/read.ts';
 import { playDry } from './play-dry.ts';
 
 function buildSeeds(swarm = '', workload = '', length = 16) {

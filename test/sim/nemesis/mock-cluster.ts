@@ -1,8 +1,9 @@
 /** A cluster that only makes the events which scripts react to, so that a whole run takes milliseconds. */
 
-import { readScenarioFile } from '../../../src/runner/open/parse/scenario-file.ts';
-import { findScripts, Interpreter } from '../../../src/sim/nemesis/interpreter.ts';
+import { Interpreter } from '../../../src/sim/nemesis/interpreter.ts';
+import { findScripts } from '../../../src/sim/scenario/scenario.ts';
 import { listSituations, planRun } from '../../../src/tester/grade/search/situations.ts';
+import { readScenarioFile } from '../../../src/tester/scenario/read.ts';
 
 export const FAILOVER = 200;
 export const [APPEND, COMPACTION, START, CATCH_UP] = [

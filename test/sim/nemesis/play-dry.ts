@@ -1,4 +1,5 @@
-import { findScripts, Interpreter } from '../../../src/sim/nemesis/interpreter.ts';
+import { Interpreter } from '../../../src/sim/nemesis/interpreter.ts';
+import { findScripts } from '../../../src/sim/scenario/scenario.ts';
 
 /** Returns the scenario with the acts that its scripts choose if no host ever does anything. */
 export function playDry(scenario) {

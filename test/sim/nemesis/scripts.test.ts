@@ -2,10 +2,11 @@
 
 import test from 'ava';
 import { allowsProbes } from '../../../src/sim/nemesis/client.ts';
-import { findScripts, Interpreter } from '../../../src/sim/nemesis/interpreter.ts';
+import { Interpreter } from '../../../src/sim/nemesis/interpreter.ts';
 import { MomentWatch } from '../../../src/sim/nemesis/moments.ts';
 import { allows, drawVictims, needsRest } from '../../../src/sim/nemesis/nemesis.ts';
 import { isTried, mergeCrashPoints } from '../../../src/sim/nemesis/tried-points.ts';
+import { findScripts } from '../../../src/sim/scenario/scenario.ts';
 import { SwarmRandom } from '../../../src/sim/scenario/swarm/swarm-random.ts';
 import { withRoundsPlan } from '../../../src/tester/explore/search/rounds/plan.ts';
 import {

@@ -1,6 +1,6 @@
 import type { ExecutionContext } from 'ava';
-import { parseScenario } from '../../../src/runner/open/parse/scenario-file.ts';
 import { ScenarioError } from '../../../src/sim/scenario/scenario-error.ts';
+import { parseScenario } from '../../../src/tester/scenario/read.ts';
 
 /** A file that is right as far as it goes; the next line is the fourth. */
 export const BASE = 'title: a claim\ncluster: { nodes: 5 }\nheal: 3000\n';

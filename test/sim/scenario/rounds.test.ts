@@ -1,12 +1,12 @@
 import { join } from 'node:path';
 import test from 'ava';
 import { formatScenario } from '../../../src/runner/open/parse/format-scenario.ts';
-import { parseScenario } from '../../../src/runner/open/parse/scenario-file.ts';
 import { runAndJudge } from '../../../src/runner/run/judge-run.ts';
 import { groupActs } from '../../../src/runner/shrink/act-groups.ts';
 import { isBusyAct } from '../../../src/sim/scenario/act.ts';
 import { buildScenario } from '../../../src/sim/scenario/build.ts';
 import { prepareTestcase } from '../../../src/tester/load.ts';
+import { parseScenario } from '../../../src/tester/scenario/read.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 import { playDry } from '../nemesis/play-dry.ts';
 

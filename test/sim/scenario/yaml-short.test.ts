@@ -1,7 +1,7 @@
 import test from 'ava';
 import { formatScenario, withoutDefaults } from '../../../src/runner/open/parse/format-scenario.ts';
-import { parseScenario } from '../../../src/runner/open/parse/scenario-file.ts';
 import { buildScenario } from '../../../src/sim/scenario/build.ts';
+import { parseScenario } from '../../../src/tester/scenario/read.ts';
 
 const SHORT = `title: Short
 cluster: { nodes: 3 }

@@ -2,8 +2,8 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'ava';
-import { readScenarioFile } from '../../../src/runner/open/parse/scenario-file.ts';
 import { DiskBackups, planBackupTicks } from '../../../src/store/torture/disk-backups.ts';
+import { readScenarioFile } from '../../../src/tester/scenario/read.ts';
 
 test('disks are copied when a restart needs it: by the age of the copy before the host stopped, or before now', (t) => {
   const { acts } = readScenarioFile(

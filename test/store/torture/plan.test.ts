@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
-import { readScenarioFile } from '../../../src/runner/open/parse/scenario-file.ts';
 import { judgeRun } from '../../../src/runner/run/judge-run.ts';
 import { planTorture } from '../../../src/store/torture/plan.ts';
 import { TortureError } from '../../../src/store/torture/torture-error.ts';
+import { readScenarioFile } from '../../../src/tester/scenario/read.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 
 const FILE = 'testcases/quorum/an-acknowledged-write-survives-one-crash.yaml';

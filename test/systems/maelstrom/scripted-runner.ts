@@ -1,4 +1,3 @@
-import { readScenarioFile } from '../../../src/runner/open/parse/scenario-file.ts';
 import type { RunVerdicts } from '../../../src/runner/run/judge-run.ts';
 import { runAndJudge } from '../../../src/runner/run/judge-run.ts';
 import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
@@ -8,6 +7,7 @@ import type {
   SteppedProgram,
 } from '../../../src/sim/scenario/stepped-program.ts';
 import type { TraceEvent } from '../../../src/sim/trace/event.ts';
+import { readScenarioFile } from '../../../src/tester/scenario/read.ts';
 
 type Body = { readonly [name: string]: unknown };
 type Send = (dest: string, body: Body) => void;

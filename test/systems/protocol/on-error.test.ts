@@ -44,6 +44,6 @@ test('a scenario that is written as a file keeps what an error does', (t) => {
     const text = JSON.stringify({ title: 'x', protocol: 'protocol.ts', onError, end: 10 });
     const scenario = prepareTestcase({ file: `${folder}/x.json`, text }).build(1);
     const again = prepareTestcase({ file: `${folder}/x.yaml`, text: formatScenario(scenario) }).build(1);
-    t.deepEqual(again.protocol?.onError, scenario.protocol?.onError);
+    t.deepEqual(again.onError, scenario.onError);
   }
 });

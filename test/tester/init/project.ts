@@ -2,9 +2,9 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import { parse } from 'yaml';
-import { readScenarioFile } from '../../../src/runner/open/parse/scenario-file.ts';
 import { readTestcase } from '../../../src/runner/open/parse/testcase.ts';
 import { type DraftedScenario, draftScenario } from '../../../src/tester/init/entry.ts';
+import { readScenarioFile } from '../../../src/tester/scenario/read.ts';
 import { temporaryFolder } from '../../cli/application.ts';
 
 /** Texts by path. Anything else is written as JSON. */

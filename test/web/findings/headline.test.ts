@@ -3,23 +3,21 @@ import { join } from 'node:path';
 import test from 'ava';
 import { Session } from '../../../src/runner/report/session/session.ts';
 import { createBadge } from '../../../src/runner/report/terminal/damage.ts';
+import { buildRequested } from '../../../src/tester/build-requested.ts';
 import { loadTestcase } from '../../../src/tester/load.ts';
 import { compareOperations, describeComparison } from '../../../src/web/branches/changed-results.ts';
 import { describeFork } from '../../../src/web/findings/fork-headline.ts';
 import { testcases } from '../../cli/application.ts';
 import { KEEPS_SURPLUS, MOVE, writeNode } from '../../store/own/edited-node.ts';
 
-const session = new Session();
 const read = (file: string) => readFileSync(join(testcases, file), 'utf8');
 
 /** Returns the original run, and a function that forks it. */
 function open(file: string, text = read(file), nodeFile?: string) {
   const { protocol } = nodeFile ? loadTestcase(join(testcases, file), { protocol: nodeFile }).build(1) : {};
+  const session = new Session((request) => buildRequested(request, protocol));
   const play = (changes) => {
-    const { run, film } = session.open(
-      { file, text, seed: 1, changes, protocol: protocol?.file },
-      { protocol },
-    );
+    const { run, film } = session.open({ file, text, seed: 1, changes, protocol: protocol?.file });
     return { playback: film, ...session.getFindings(run) };
   };
   const parent = play([]);

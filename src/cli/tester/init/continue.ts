@@ -3,10 +3,10 @@
 import { catchError } from '../../../base/lib/attempt.ts';
 import { EXIT, type ExitStatus } from '../../../base/os/exit-status.ts';
 import { badInput } from '../../../base/os/user-error.ts';
-import { readScenarioFile } from '../../../runner/open/parse/scenario-file.ts';
 import { parseYaml } from '../../../sim/scenario/file/parse-yaml.ts';
 import { ScenarioError } from '../../../sim/scenario/scenario-error.ts';
 import type { Guesses } from '../../../tester/init/entry.ts';
+import { readScenarioFile } from '../../../tester/scenario/read.ts';
 import { out } from '../../output.ts';
 import { ScenarioClients } from '../flow/scenario-clients.ts';
 import { finishApplication } from './choose-flow.ts';

@@ -1,14 +1,14 @@
 /** Lists the failures of a run, each with its identity. */
 
 import { type InvariantError, must } from '../../../base/lib/assert.ts';
-import type { Played } from '../../../sim/nemesis/interpreter.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { Played } from '../../../sim/world/simulation-options.ts';
 import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
 import { describeProcess, type FailureIdentity, formatFingerprint } from '../../run/failure-identity.ts';
 import type { JudgedRow } from '../../run/judge.ts';
 import { playRun, type RunVerdicts } from '../../run/judge-run.ts';
 import { runUntilFailure } from '../../run/run-until-failure.ts';
-import { type Explainer, findExplainer, type WatchedRun } from '../explainer.ts';
+import type { Explainer, WatchedRun } from '../explainer.ts';
 
 /** One way in which a run failed. */
 export interface Failure {
@@ -101,6 +101,6 @@ function createFailure(identity: FailureIdentity, row?: JudgedRow): Failure {
 
 /** Returns the system's explainer, if a failure of this checker needs a trail. */
 function findTrailExplainer(scenario: Scenario, checker: string | undefined): Explainer | undefined {
-  const explainer = findExplainer(scenario);
+  const explainer = scenario.system?.explainer;
   return explainer?.needsTrail(scenario, checker) ? explainer : undefined;
 }

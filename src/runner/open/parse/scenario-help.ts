@@ -2,6 +2,7 @@
  * Generates the text of `help scenario` and the JSON Schema for editors. Both come from the `Outline` of the
  * schema of scenario files: its structure as plain data.
  */
+
 import { MAX_HOST_COUNT } from '../../../sim/scenario/file/cluster-fields.ts';
 import { COMMON_FIELD_NAMES, createEntrySchemas } from '../../../sim/scenario/file/fault-field.ts';
 import { formatGuide } from '../../../sim/scenario/file/guide.ts';
@@ -11,6 +12,7 @@ import {
   type OutlineField,
   toJsonSchema,
 } from '../../../sim/scenario/file/outline.ts';
+import type { ExtensionFields } from '../../../sim/scenario/file/scenario-fields.ts';
 import type { Json } from '../../../sim/scenario/file/schema-builders.ts';
 import { createFileSchema } from './scenario-file.ts';
 
@@ -22,8 +24,8 @@ const INDENT = '  ';
 const HOST_COUNT = MAX_HOST_COUNT;
 
 /** Returns the text of `help scenario`, with one unwrapped line per field. */
-export function formatScenarioHelp(): string {
-  const outline = createOutline(createFileSchema(HOST_COUNT));
+export function formatScenarioHelp(fields: ExtensionFields): string {
+  const outline = createOutline(createFileSchema(HOST_COUNT, fields));
   const entrySchemas = Object.entries(createEntrySchemas(HOST_COUNT));
   return [
     'A scenario file is YAML or JSON. Times are ticks of one millisecond: 5 for 5 ms.',
@@ -49,11 +51,11 @@ export function formatScenarioHelp(): string {
 }
 
 /** Returns the JSON Schema of scenario files, for completion and validation in editors. */
-export function scenarioJsonSchema(): Json {
+export function scenarioJsonSchema(fields: ExtensionFields): Json {
   return {
     $schema: JSON_SCHEMA_DIALECT,
     title: 'Orrery scenario',
-    ...toJsonSchema(createOutline(createFileSchema(HOST_COUNT))),
+    ...toJsonSchema(createOutline(createFileSchema(HOST_COUNT, fields))),
   };
 }
 

@@ -1,10 +1,7 @@
 /** Parses a testcase, choosing the format by file extension: classic (`.conf`) or scenario (YAML or JSON). */
 
-import type { RoundChoice } from '../../../sim/nemesis/plan/expand.ts';
 import type { Baseline } from '../../../sim/scenario/baseline.ts';
-import type { BaselineNeeds } from '../../../sim/scenario/expand/baseline.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import type { ProcessPlan } from '../../../sim/scenario/services.ts';
 import { findSettingOfConfName, parseClassic } from '../../../store/course/conf/testcase.ts';
 import { buildVaried, type ClassicChanges } from '../../../store/course/conf/vary.ts';
 
@@ -16,14 +13,10 @@ export interface ParsedTestcase {
   readonly seed: number | undefined;
   /** The custom protocol's file, relative to the testcase. The caller must load it to run the scenarios. */
   readonly protocol?: string;
-  /** The distinct programs that services run, which the caller must also load. */
-  readonly services?: readonly ProcessPlan[];
   /** The command of an external program that the hosts run. Its paths are relative to the testcase. */
   readonly command?: string;
   /** Builds the scenario. `seed` defaults to the file's seed, or else `DEFAULT_SEED`. */
-  readonly build: (seed?: number, baseline?: Baseline, choice?: RoundChoice) => Scenario;
-  /** Set if the caller must measure a baseline, and pass it to `build`. */
-  readonly baselineNeeds?: BaselineNeeds | undefined;
+  readonly build: (seed?: number, baseline?: Baseline) => Scenario;
 }
 
 /** Parses one testcase format. Throws a `ScenarioError` if the text is invalid. */

@@ -3,6 +3,7 @@ import { nodeId } from '../../../base/model/ids.ts';
 import { tick as tickOf } from '../../../base/model/time.ts';
 import { EventReader } from '../../../check/formats/event-reader.ts';
 import { judgeEvents } from '../../../check/judge-events.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../../sim/trace/event.ts';
 import type { Story } from '../../explain/story.ts';
 import { formatScenario } from '../../open/parse/format-scenario.ts';
@@ -21,7 +22,6 @@ import {
 } from '../recording/stored-records.ts';
 import { describeSurvival } from '../recording/survival.ts';
 import { createHistoryReport, type HistoryReport } from '../terminal/history-report.ts';
-import { buildScenario, type ServedCode } from './build-scenario.ts';
 import { type CopySample, sampleCopies } from './sample-copies.ts';
 import type { HostDetail, OpenedRun, RunRequest, Simulator } from './simulator.ts';
 
@@ -35,16 +35,21 @@ export class Session implements Simulator {
   readonly #copiesByRun = new WeakMap<PlayedRun, readonly CopySample[]>();
   /** Open runs by ID. IDs start at 1. */
   readonly #runs = new Map<number, PlayedRun>();
+  readonly #buildScenario: (request: RunRequest) => Scenario;
   readonly #onProgress: (fraction: number) => void;
   #lastRunId = 0;
 
   /** @param onProgress called with the progress of the current run, from 0 to 1 */
-  constructor(onProgress: (fraction: number) => void = () => {}) {
+  constructor(
+    buildScenario: (request: RunRequest) => Scenario,
+    onProgress: (fraction: number) => void = () => {},
+  ) {
+    this.#buildScenario = buildScenario;
     this.#onProgress = onProgress;
   }
 
-  open(request: RunRequest, served?: ServedCode): OpenedRun {
-    const scenario = buildScenario(request, served);
+  open(request: RunRequest): OpenedRun {
+    const scenario = this.#buildScenario(request);
     const startMs = performance.now();
     const playedRun = playScenario(scenario, this.#onProgress);
     const tookMs = performance.now() - startMs;

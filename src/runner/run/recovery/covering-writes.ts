@@ -8,14 +8,12 @@ import type { KeyReadBack } from '../../../check/recovery/read-back.ts';
 import type { ClusterClient } from '../../../sim/clients/cluster-client.ts';
 import { Members } from '../../../sim/clients/members.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { listServerHosts } from '../../../sim/scenario/scenario.ts';
-import { runsServices } from '../scenario-kind.ts';
 
 /** A shard with one host's share of randomly placed keys is missed with a chance below e^-4, or 2 %. */
 export const KEYS_PER_HOST = 4;
 
 export function countCoveringKeys(scenario: Scenario): number {
-  return runsServices(scenario) ? KEYS_PER_HOST * listServerHosts(scenario).length : 1;
+  return scenario.system?.countCoveringKeys?.(scenario) ?? 1;
 }
 
 /** The oldest keys have been through the most faults. */

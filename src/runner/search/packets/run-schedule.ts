@@ -2,6 +2,7 @@
 
 import type { SinglePacket } from '../../../sim/scenario/faults/links/packet.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { findCode } from '../../../sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../../sim/trace/event.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import type { JudgedRun } from '../../run/judge.ts';
@@ -62,7 +63,7 @@ export function runSchedules(
     for (const schedule of schedules) results.push(runSchedule(baseScenario, schedule));
   };
   // Only protocols loaded from a file have a watchdog.
-  const { runWithTimeLimit } = baseScenario.protocol?.program ?? {};
+  const { runWithTimeLimit } = findCode(baseScenario) ?? {};
   if (runWithTimeLimit === undefined) runAll();
   else runWithTimeLimit(runAll, BATCH_TIMEOUT_MS);
   return results.length > 0

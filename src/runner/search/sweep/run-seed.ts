@@ -26,7 +26,6 @@ import type { JudgedRow } from '../../run/judge.ts';
 import { listUnjudgedLoss } from '../../run/judge-facts.ts';
 import { gradeRun } from '../../run/judge-run.ts';
 import { listIdleActions } from '../../run/recovery/coverage.ts';
-import { runsServices } from '../../run/scenario-kind.ts';
 import type { RunFacts } from '../../run/simulate.ts';
 import { tallyRun } from '../../run/tally.ts';
 import type { Variation } from '../../run/variation.ts';
@@ -126,7 +125,8 @@ function runScenario(
 ): SeedOutcome {
   const run = runToIdentify(scenario, failedCheckers);
   const { judged, points, digest, unreachedGoals, tested, watched } = run;
-  if (judged.met === 'no' && runsServices(scenario)) onRepeat?.();
+  // Only an explainer runs a seed again.
+  if (judged.met === 'no' && scenario.system?.explainer) onRepeat?.();
   const checks = withoutIdleRows(judged.rows);
   const missedPoints = points?.rows.filter(isMissed) ?? [];
   const vacuous = [...tallyRun(run).idle, ...unreachedGoals, ...listIdleActions(tested)];

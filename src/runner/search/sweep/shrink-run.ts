@@ -3,13 +3,11 @@
 import { basename } from 'node:path';
 import { must } from '../../../base/lib/assert.ts';
 import { maskSecrets } from '../../../base/os/secrets.ts';
-import type { FindingRecord } from '../../../sim/scenario/finding.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { relocateScenarioPaths } from '../../../systems/protocol/load/relocate.ts';
 import type { Failure } from '../../explain/identity/failures.ts';
 import { formatBriefScenario, formatScenario } from '../../open/parse/format-scenario.ts';
 import type { Testcase } from '../../open/testcase.ts';
-import { runsServices } from '../../run/scenario-kind.ts';
 import { describeRegression } from '../../shrink/regression.ts';
 import { type ShrinkOptions, type ShrinkResult, shrink } from '../../shrink/shrink.ts';
 import { formatKey, shortenKey } from '../accepted/failure-key.ts';
@@ -32,7 +30,8 @@ export function shrinkFailure(
   { onText, ...options }: ShrinkOptions & { readonly onText?: ((text: string) => void) | undefined },
 ): ShrunkTestcase {
   const key = shortenKey(formatKey(failure.identity));
-  const earlier = scenario.finding ?? describeOrigin(scenario, basename(file), key);
+  const earlier =
+    scenario.finding ?? scenario.system?.shrinking?.describeOrigin(scenario, basename(file), key);
   const isSame =
     earlier?.key === key ||
     listPreviousKeys(failure.identity).some((one) => shortenKey(one) === earlier?.key);
@@ -55,12 +54,4 @@ export function shrinkFailure(
   const text = formatBriefScenario(describe(shrunk.scenario, shrunk.failure, shrunk.isMinimal));
   onText?.(text);
   return { ...shrunk, text };
-}
-
-/** Only the failures of clusters are recorded as findings. */
-function describeOrigin(scenario: Scenario, search: string, key: string): FindingRecord | undefined {
-  if (scenario.roundLimits) return { search, key };
-  return runsServices(scenario) && scenario.recoveryTicks !== undefined
-    ? { search, sweep: true, key }
-    : undefined;
 }

@@ -7,7 +7,6 @@ import type { WorkloadPlan } from '../workload.ts';
 import { expandEntries } from './acts.ts';
 import { planCallTimes } from './calls.ts';
 import type { ExpansionContext } from './expansion.ts';
-import { planStartup } from './services.ts';
 import { planWorkload } from './workload.ts';
 
 /** The default time to converge for each profile (set of default settings). `lan` has longer intervals. */
@@ -72,8 +71,8 @@ export function withImpliedEnd(scenario: Scenario): Scenario {
 }
 
 /** Final reads wait for services themselves, for as long as it takes. */
-function getDefaultConverge({ services, recovery, profile }: ScenarioFile): number {
-  return services !== undefined && recovery !== undefined ? 1 : CONVERGE_TICKS[profile];
+function getDefaultConverge({ system, recovery, profile }: ScenarioFile): number {
+  return system !== undefined && recovery !== undefined ? 1 : CONVERGE_TICKS[profile];
 }
 
 /**
@@ -95,7 +94,8 @@ function getDefaultHeal(
 }
 
 export function getSwarmHealTick(file: ScenarioFile): number {
-  const isOpenEnded = planStartup(file)?.endsWithClients === true && file.workload === undefined;
+  const isOpenEnded =
+    file.extension?.planStartup(file)?.endsWithClients === true && file.workload === undefined;
   return file.heal?.at ?? (isOpenEnded ? OPEN_SWARM_HEAL_TICK : SWARM_HEAL_TICK);
 }
 

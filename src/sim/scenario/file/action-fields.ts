@@ -1,7 +1,7 @@
 /** The schema of a service's `actions` and `state`. Its output is valid input. */
 
 import * as v from 'valibot';
-import { boolean, integer, matching, text, trueFlag } from './scalars.ts';
+import { actionName, boolean, integer, text, trueFlag } from './scalars.ts';
 import { choice, objectOf, optional, recordOf, valueOrObject } from './schema-builders.ts';
 
 const command = text(1, 10_000);
@@ -19,8 +19,6 @@ const runOnly = v.pipe(
   command,
   v.transform((run) => ({ run })),
 );
-
-export const actionName = matching(/^[a-z][\w-]{0,99}$/, 'a name of letters, digits and hyphens');
 
 export const actionFields = {
   actions: optional(

@@ -1,14 +1,11 @@
 import { joinWithOr } from '../../../base/lib/words.ts';
 import { type CheckerName, PROTOCOL_CHECKERS, RECOVERY_CHECKERS } from '../expectation.ts';
-import { SERVICES_PLACEHOLDER } from '../services.ts';
-import { SERVICE_KINDS } from '../swarm/service-faults.ts';
+import { SERVICE_KINDS } from '../swarm/kinds.ts';
 import { findAtomicWorkload } from '../workload.ts';
-import { hasFinalReads } from './check-recovery.ts';
-import { checkServiceNames, checkWorkloadTarget } from './check-services.ts';
+import { hasFinalReads } from './check-final-reads.ts';
 import { findRefusal, NO_BYTE_LIMIT } from './fault-refusals.ts';
 import type { Path } from './positions.ts';
 import type { ScenarioFile } from './scenario-fields.ts';
-import { serviceWorkloadFields } from './service-fields.ts';
 import type { ReportError } from './with-check.ts';
 
 const NO_PROGRAM_PROBLEM = 'Maelstrom requests need a program that replies to them';
@@ -20,26 +17,18 @@ const NO_PROGRAM_REMEDY = 'protocol: { command, speaks: maelstrom } in the same 
  * @param reportError takes the field's path, the problem, and what is allowed instead
  */
 export function checkProtocol(file: ScenarioFile, reportError: ReportError): void {
-  const { protocol, services, onError, faults, maelstrom } = file;
-  if (services === undefined && !file.fieldsInFile.includes('title'))
+  const { protocol, system, onError, faults, maelstrom } = file;
+  if (system === undefined && !file.fieldsInFile.includes('title'))
     reportError(['title'], 'title is missing', 'a text of 1 to 200 characters');
-  if (services !== undefined) checkServices(file, reportError);
-  else
-    for (const field of ['clients', 'timeFrom', 'race', 'blocking'] as const)
-      if (file[field] !== undefined)
-        reportError([field], `${field} applies only to services`, 'a scenario with services');
-  if (services !== undefined && file.network.bandwidth?.bytesPerTick !== undefined)
+  if (system !== undefined && file.network.bandwidth?.bytesPerTick !== undefined)
     reportError(['network', 'bandwidth', 'bytesPerTick'], NO_BYTE_LIMIT.problem, NO_BYTE_LIMIT.allowed);
   for (const field of ['addresses', 'reads', 'batches', 'stalls'] as const)
-    if (services === undefined && file.network[field] !== undefined)
+    if (system === undefined && file.network[field] !== undefined)
       reportError(['network', field], `${field} applies only to services`, 'a scenario with services');
-  for (const field of Object.keys(serviceWorkloadFields) as (keyof typeof serviceWorkloadFields)[])
-    if (services === undefined && file.workload?.[field] !== undefined)
-      reportError(['workload', field], `${field} applies only to services`, 'a scenario with services');
   for (const { checker } of file.expect)
-    if (services === undefined && (checker === 'no-hang' || checker === 'exercised'))
+    if (system === undefined && (checker === 'no-hang' || checker === 'exercised'))
       reportError(['expect', checker], `${checker} applies only to services`, 'a scenario with services');
-  for (const kind of services === undefined ? (file.swarm?.faults ?? []) : [])
+  for (const kind of system === undefined ? (file.swarm?.faults ?? []) : [])
     if (SERVICE_KINDS.includes(kind))
       reportError(
         ['swarm', 'faults'],
@@ -62,7 +51,7 @@ export function checkProtocol(file: ScenarioFile, reportError: ReportError): voi
     const refusal = findRefusal(file, entry);
     if (refusal !== undefined) reportError(path, refusal.problem, refusal.allowed);
   }
-  if (protocol !== undefined || services !== undefined) rejectStoreFields(file, reportError);
+  if (protocol !== undefined || system !== undefined) rejectStoreFields(file, reportError);
   else if (onError !== undefined)
     reportError(['onError'], 'onError needs protocol or services', 'onError together with one of them');
 }
@@ -74,7 +63,7 @@ function isMaelstromProgram(protocol: ScenarioFile['protocol']) {
 /** Reports the fields and checkers that apply only to the built-in store, in a file that runs something else. */
 function rejectStoreFields(file: ScenarioFile, reportError: ReportError): void {
   const { protocol, expect, fieldsInFile, cluster, workload } = file;
-  const software = isMaelstromProgram(protocol) ? protocol.command : (protocol ?? SERVICES_PLACEHOLDER);
+  const software = isMaelstromProgram(protocol) ? protocol.command : (protocol ?? file.system?.name);
   const reject = (
     path: Path,
     allowed = `fields that apply to any protocol, or a scenario without ${software}`,
@@ -89,33 +78,18 @@ function rejectStoreFields(file: ScenarioFile, reportError: ReportError): void {
   for (const field of ['replicas', 'tokens', 'consistency'] as const)
     if (cluster[field] !== undefined) reject(['cluster', field]);
   for (const field of ['lists', 'watch', 'overtaken'] as const)
-    if (workload?.[field] !== undefined && !(field === 'watch' && file.services)) reject(['workload', field]);
+    if (workload?.[field] !== undefined && !(field === 'watch' && file.system)) reject(['workload', field]);
   const atomic = findAtomicWorkload(workload?.kind);
-  if (workload && atomic && file.services === undefined)
+  if (workload && atomic && file.system === undefined)
     reject(['workload', 'kind'], 'a workload without transactions and locks');
   // For Maelstrom programs, `availability` is the share of their calls that succeed.
   const applicableCheckers: readonly CheckerName[] = [
     ...PROTOCOL_CHECKERS,
     ...(isMaelstromProgram(protocol) ? ['availability' as const] : []),
-    ...(file.services !== undefined || hasFinalReads(file) ? RECOVERY_CHECKERS : []),
-    ...(file.services && workload?.watch ? ['watches' as const] : []),
+    ...(file.system !== undefined || hasFinalReads(file) ? RECOVERY_CHECKERS : []),
+    ...(file.system && workload?.watch ? ['watches' as const] : []),
     ...(atomic ? [atomic.checker] : []),
   ];
   for (const { checker } of expect)
     if (!applicableCheckers.includes(checker)) reject(['expect', checker], joinWithOr(applicableCheckers));
-}
-
-/** `services` replaces both `protocol` and `cluster`: each service declares its own program and hosts. */
-function checkServices(file: ScenarioFile, reportError: ReportError): void {
-  const { protocol, fieldsInFile } = file;
-  checkServiceNames(file, reportError);
-  checkWorkloadTarget(file, reportError);
-  if (protocol !== undefined)
-    reportError(['protocol'], 'protocol and services exclude each other', 'one of the two');
-  if (fieldsInFile.includes('cluster'))
-    reportError(
-      ['cluster'],
-      'cluster and services exclude each other',
-      'hosts of each service, such as shop: { file: shop.js, hosts: 2 }',
-    );
 }

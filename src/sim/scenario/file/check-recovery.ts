@@ -1,11 +1,9 @@
-/** Checks across the fields that concern rounds, final reads and the workloads of adapters. */
+/** Checks across the fields that concern rounds, baselines and the workloads of adapters. */
 
 import { LIMITS } from '../../../base/lib/limits.ts';
 import { joinWithAnd } from '../../../base/lib/words.ts';
 import { testsCluster } from '../expand/baseline.ts';
 import { planStartup } from '../expand/services.ts';
-import { planWorkload } from '../expand/workload.ts';
-import { RECOVERY_CHECKERS, UNCHECKED } from '../expectation.ts';
 import { describeCluster, listRoundKinds } from '../rounds/cluster.ts';
 import { listApis } from '../store-api.ts';
 import { findAtomicWorkload, isAtomicKind, listWrites } from '../workload.ts';
@@ -16,28 +14,13 @@ import type { ReportError } from './with-check.ts';
 
 const GIB = 1 << 30;
 
-export function hasFinalReads(file: ScenarioFile): boolean {
-  return file.swarm?.rounds !== undefined || planWorkload(file)?.finalReads === true;
-}
-
 export function checkRecovery(file: ScenarioFile, reportError: ReportError): void {
-  const { swarm, workload, services, recovery } = file;
+  const { swarm, workload, services } = file;
   checkActions(file, reportError);
   checkData(file, reportError);
   if (swarm?.rounds !== undefined) checkRounds(file, swarm, reportError);
   else if (swarm?.failover !== undefined)
     reportError(['swarm', 'failover'], 'failover applies only to rounds', 'failover together with rounds');
-  else if (recovery !== undefined && workload === undefined)
-    reportError(['recovery'], 'only a workload can show a recovery', 'recovery together with workload');
-
-  if (workload?.finalReads === false && (recovery ?? swarm?.rounds) !== undefined)
-    reportError(['workload', 'finalReads'], 'rounds and recovery need final reads', 'finalReads: true');
-  for (const { checker, wanted } of file.expect) {
-    // The built-in store has the other two checkers without final reads too.
-    const needsReads = checker === 'recovery' || (services && RECOVERY_CHECKERS.includes(checker));
-    if (needsReads && wanted !== UNCHECKED && !hasFinalReads(file))
-      reportError(['expect', checker], `${checker} needs final reads`, 'a workload with finalReads: true');
-  }
 
   if (file.baseline && !testsCluster(file))
     reportError(
@@ -67,11 +50,13 @@ export function checkRecovery(file: ScenarioFile, reportError: ReportError): voi
       'ok: { body: … }',
     );
 
-  const kind = workload?.kind;
-  const atomic = findAtomicWorkload(kind);
-  const needsAdapter = atomic && (services !== undefined || !atomic.runsOnStore);
-  if (needsAdapter && workload?.adapter === undefined)
-    reportError(['workload', 'kind'], `the workload ${kind} needs an adapter`, 'services, and adapter: FILE');
+  const atomic = findAtomicWorkload(workload?.kind);
+  if (workload && atomic && (services !== undefined || !atomic.runsOnStore) && workload.adapter === undefined)
+    reportError(
+      ['workload', 'kind'],
+      `the workload ${workload.kind} needs an adapter`,
+      'services, and adapter: FILE',
+    );
 }
 
 function checkRounds(file: ScenarioFile, swarm: SwarmRanges, reportError: ReportError): void {

@@ -1,4 +1,5 @@
 /** Checks across the services and clients of a scenario file: their names, and who waits for whom. */
+
 import { findSimilarName } from '../../../base/lib/similar-name.ts';
 import { joinWithOr } from '../../../base/lib/words.ts';
 import { hasStartup, planServices } from '../expand/services.ts';
@@ -7,9 +8,37 @@ import { listAwaited, nameServiceHosts, type ProcessPlan } from '../services.ts'
 import type { Path } from './positions.ts';
 import { checkRoutes } from './route-fields.ts';
 import type { ScenarioFile } from './scenario-fields.ts';
+import { serviceWorkloadFields } from './service-fields.ts';
 import type { ReportError } from './with-check.ts';
 
-export function checkServiceNames(file: ScenarioFile, reportError: ReportError): void {
+export function checkServiceFields(file: ScenarioFile, reportError: ReportError): void {
+  const { services } = file;
+  if (services !== undefined) checkServices(file, reportError);
+  else
+    for (const field of ['clients', 'timeFrom', 'race', 'blocking'] as const)
+      if (file[field] !== undefined)
+        reportError([field], `${field} applies only to services`, 'a scenario with services');
+  for (const field of Object.keys(serviceWorkloadFields) as (keyof typeof serviceWorkloadFields)[])
+    if (services === undefined && file.workload?.[field] !== undefined)
+      reportError(['workload', field], `${field} applies only to services`, 'a scenario with services');
+}
+
+/** `services` replaces both `protocol` and `cluster`: each service declares its own program and hosts. */
+function checkServices(file: ScenarioFile, reportError: ReportError): void {
+  const { protocol, fieldsInFile } = file;
+  checkServiceNames(file, reportError);
+  checkWorkloadTarget(file, reportError);
+  if (protocol !== undefined)
+    reportError(['protocol'], 'protocol and services exclude each other', 'one of the two');
+  if (fieldsInFile.includes('cluster'))
+    reportError(
+      ['cluster'],
+      'cluster and services exclude each other',
+      'hosts of each service, such as shop: { file: shop.js, hosts: 2 }',
+    );
+}
+
+function checkServiceNames(file: ScenarioFile, reportError: ReportError): void {
   const hosts = planServices(file);
   const plans = new Map(hosts.flatMap(({ process }) => (process ? [[process.service, process]] : [])));
   const pathOf = (name: string): Path => [
@@ -78,7 +107,7 @@ function isHostAddress(address: string): boolean {
   return isAddress && first > 0 && first !== 127 && first < 224;
 }
 
-export function checkWorkloadTarget(file: ScenarioFile, reportError: ReportError): void {
+function checkWorkloadTarget(file: ScenarioFile, reportError: ReportError): void {
   const { services = {}, workload } = file;
   if (workload === undefined) return;
   checkRoutes(workload, reportError);

@@ -13,8 +13,8 @@ import { planWorkload } from '../expand/workload.ts';
 import { isFaultEnding } from '../faults/end-acts.ts';
 import { ENTRY_TYPES } from '../faults/entry-types.ts';
 import { listWrites } from '../workload.ts';
+import { checkFinalReads } from './check-final-reads.ts';
 import { checkProtocol } from './check-protocol.ts';
-import { checkRecovery } from './check-recovery.ts';
 import { DEFAULT_QUORUM, DEFAULT_REPLICAS } from './cluster-fields.ts';
 import type { SchemaDiagnostic } from './diagnostics.ts';
 import { findPlace, type PositionTree } from './positions.ts';
@@ -32,7 +32,8 @@ export function checkAcrossFields(file: ScenarioFile, positions: PositionTree): 
   checkJoins(file, reportError);
   checkOperationMix(file, reportError);
   checkProtocol(file, reportError);
-  checkRecovery(file, reportError);
+  checkFinalReads(file, reportError);
+  file.extension?.check(file, reportError);
   // Services declare their own hosts, even in a swarm.
   const minRandomHosts = getRandomRanges(file, 'cluster')?.nodes.min;
   const context: ExpansionContext = { seed: file.seed, hostCount: minRandomHosts ?? file.cluster.nodes };
@@ -46,7 +47,7 @@ export function checkAcrossFields(file: ScenarioFile, positions: PositionTree): 
 
 /** Returns the swarm's ranges if it generates this section. Checks then assume the smallest values. */
 function getRandomRanges(file: ScenarioFile, section: 'cluster' | 'workload'): ScenarioFile['swarm'] {
-  return file.services !== undefined || file.fieldsInFile.includes(section) ? undefined : file.swarm;
+  return file.system !== undefined || file.fieldsInFile.includes(section) ? undefined : file.swarm;
 }
 
 /** Checks each entry's act numbers, its times, and the constraints of its type. */

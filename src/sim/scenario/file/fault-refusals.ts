@@ -1,8 +1,8 @@
 import { joinWithOr } from '../../../base/lib/words.ts';
 import { listActions } from '../actions.ts';
-import { planServices } from '../expand/services.ts';
 import type { FaultEntry } from '../faults/entry-types.ts';
-import { isTraced, isWorkloadHost, nameServiceHosts, SERVICES_PLACEHOLDER } from '../services.ts';
+import type { HostPlan } from '../scenario.ts';
+import { isTraced, isWorkloadHost, nameServiceHosts } from '../services.ts';
 import { isAtomicKind } from '../workload.ts';
 import type { AnyHosts } from './hosts.ts';
 import type { ScenarioFile } from './scenario-fields.ts';
@@ -26,10 +26,10 @@ export const RING_FAULTS: readonly string[] = ['leave', 'dismiss', 'change'];
  * is refused in a file, and a swarm does not draw it.
  */
 export function findRefusal(file: ScenarioFile, entry: FaultEntry): Refusal | undefined {
-  const { protocol, services } = file;
+  const { protocol, system } = file;
   const { entryKind } = entry;
-  if (RING_FAULTS.includes(entryKind) && (protocol ?? services) !== undefined) {
-    const software = typeof protocol === 'object' ? protocol.command : (protocol ?? SERVICES_PLACEHOLDER);
+  if (RING_FAULTS.includes(entryKind) && (protocol ?? system) !== undefined) {
+    const software = typeof protocol === 'object' ? protocol.command : (protocol ?? system?.name);
     return {
       problem: `${entryKind} applies only to the built-in store, but the hosts run ${software}`,
       allowed: `fields that apply to any protocol, or a scenario without ${software}`,
@@ -42,34 +42,34 @@ export function findRefusal(file: ScenarioFile, entry: FaultEntry): Refusal | un
     return findPointRefusal(file, entry);
   switch (entry.entryKind) {
     case 'bandwidth':
-      return services && typeof entry.bandwidth === 'object' && entry.bandwidth.bytesPerTick
+      return system && typeof entry.bandwidth === 'object' && entry.bandwidth.bytesPerTick
         ? NO_BYTE_LIMIT
         : undefined;
     case 'signal':
-      return services
+      return system
         ? undefined
         : { problem: 'only services can receive signals', allowed: 'crash or restart' };
     case 'kill':
-      return services
+      return system
         ? undefined
         : { problem: 'only services have a process apart from their host', allowed: 'crash' };
     case 'burst':
     case 'preempt':
     case 'withhold':
-      return services && file.workload
+      return system && file.workload
         ? findIdleDelay(file, entry)
         : { problem: `${entryKind} needs services and a workload`, allowed: 'pause, slow or hold' };
     case 'action':
       return findHostWithoutAction(file, entry.action, entry.host);
     case 'aim':
-      if (services === undefined)
+      if (system === undefined)
         return {
           problem: 'only services have connections and syncs to aim at',
           allowed: 'a fault with a tick',
         };
       return findHostWithoutDisk(file, [entry.aim.sync ?? entry.aim.rename ?? 0], false);
     case 'operation':
-      return entry.operation.workload && !(services && file.workload && !isAtomicKind(file.workload.kind))
+      return entry.operation.workload && !(system && file.workload && !isAtomicKind(file.workload.kind))
         ? {
             problem: 'there is no workload of single operations on services',
             allowed: 'an operation without workload',
@@ -77,13 +77,13 @@ export function findRefusal(file: ScenarioFile, entry: FaultEntry): Refusal | un
         : undefined;
     case 'join':
       return (
-        services && {
+        system && {
           problem: 'a service has no cluster to join',
           allowed: 'a service of its own with start: TICK',
         }
       );
     case 'disk':
-      if (services === undefined && (entry.disk.eio ?? entry.disk.spikes) !== undefined)
+      if (system === undefined && (entry.disk.eio ?? entry.disk.spikes) !== undefined)
         return {
           problem: 'eio and spikes affect file calls, which only services make',
           allowed: 'another fault of the disk',
@@ -91,11 +91,7 @@ export function findRefusal(file: ScenarioFile, entry: FaultEntry): Refusal | un
       return findHostWithoutDisk(file, entry.disk.host, entry.disk.spikes !== undefined);
     case 'crash':
     case 'restart': {
-      if (
-        entry.entryKind === 'crash' &&
-        entry.forever &&
-        (services === undefined || entry.until !== undefined)
-      )
+      if (entry.entryKind === 'crash' && entry.forever && (system === undefined || entry.until !== undefined))
         return {
           problem: 'forever applies only to services, and excludes until',
           allowed: 'a crash without forever',
@@ -104,9 +100,7 @@ export function findRefusal(file: ScenarioFile, entry: FaultEntry): Refusal | un
       const hosts = entry.entryKind === 'crash' ? entry.crash : entry.restart;
       const { swapped } = entry.disk;
       if (swapped === undefined) return findHostWithoutDisk(file, hosts, true);
-      return (
-        services && (findHostWithoutDisk(file, hosts, true) ?? findHostWithoutDisk(file, [swapped], true))
-      );
+      return system && (findHostWithoutDisk(file, hosts, true) ?? findHostWithoutDisk(file, [swapped], true));
     }
     default:
       return undefined;
@@ -125,7 +119,7 @@ function findPointRefusal(
       allowed: 'point without disk and forever',
     };
   const hosts = entry.entryKind === 'kill' ? entry.kill : entry.crash;
-  const hasFiles = planServices(file).some(
+  const hasFiles = listOwnHosts(file).some(
     ({ number, process }) =>
       (!Array.isArray(hosts) || hosts.includes(number)) &&
       process &&
@@ -143,7 +137,7 @@ function findPointRefusal(
 function findIdleDelay(file: ScenarioFile, entry: FaultEntry): Refusal | undefined {
   if (entry.entryKind !== 'preempt' && entry.entryKind !== 'withhold') return undefined;
   const hosts = entry.entryKind === 'preempt' ? entry.preempt : entry.withhold;
-  const plans = planServices(file).filter(({ number }) => !Array.isArray(hosts) || hosts.includes(number));
+  const plans = listOwnHosts(file).filter(({ number }) => !Array.isArray(hosts) || hosts.includes(number));
   if (plans.every(isWorkloadHost))
     return {
       problem: `${entry.entryKind} does not affect the hosts of the workload`,
@@ -166,7 +160,7 @@ function findHostWithoutDisk(
       allowed: 'crash, also with disk: lost',
     };
   // Hosts that are chosen during the run may be any.
-  const plans = planServices(file).flatMap(({ number, process }) =>
+  const plans = listOwnHosts(file).flatMap(({ number, process }) =>
     process && (!Array.isArray(hosts) || hosts.includes(number)) ? [process] : [],
   );
   return needsOwnFiles && plans.some(isTraced)
@@ -178,7 +172,7 @@ function findHostWithoutDisk(
 }
 
 function findHostWithoutAction(file: ScenarioFile, name: string, chosen: AnyHosts): Refusal | undefined {
-  const hosts = planServices(file);
+  const hosts = listOwnHosts(file);
   const actions = listActions(hosts);
   const able = actions.find((action) => action.name === name)?.hosts;
   if (able === undefined)
@@ -189,4 +183,8 @@ function findHostWithoutAction(file: ScenarioFile, name: string, chosen: AnyHost
   if (!Array.isArray(chosen) || chosen.some((host) => able.includes(host))) return undefined;
   const names = nameServiceHosts(hosts).filter((_, index) => able.includes(index + 1));
   return { problem: `these hosts cannot get the action ${name}`, allowed: joinWithOr(names) };
+}
+
+function listOwnHosts(file: ScenarioFile): readonly HostPlan[] {
+  return file.extension?.planHosts(file) ?? [];
 }

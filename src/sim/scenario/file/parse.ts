@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { assert } from '../../../base/lib/assert.ts';
 import { findSimilarName } from '../../../base/lib/similar-name.ts';
-import { countWorkloadHosts } from '../expand/workload-hosts.ts';
+import type { FileExtension } from '../extension.ts';
 import { getNodeName } from '../maelstrom/node-names.ts';
 import { throwIfErrors } from '../scenario-error.ts';
 import { checkAcrossFields } from './check.ts';
@@ -9,29 +9,19 @@ import { DEFAULT_NODE_COUNT, MAX_HOST_COUNT } from './cluster-fields.ts';
 import { convertIssue, removeFollowOnErrors } from './diagnostics.ts';
 import type { SettingsField } from './scenario-fields.ts';
 import { createScenarioSchema, type ScenarioFile } from './scenario-fields.ts';
-import { findHostNames } from './service-fields.ts';
 import { DEFAULT_NODE_RANGE } from './swarm-fields.ts';
-import { readYaml, type YamlFile } from './yaml-text.ts';
+import type { YamlFile } from './yaml-text.ts';
 
 /**
- * Parses and validates a scenario file in YAML or JSON. Cross-field checks run only if every field is valid.
- * @param fileName the name to show in error messages
+ * Validates a scenario file whose YAML or JSON has been read. Cross-field checks run only if every field is valid.
  * @throws ScenarioError listing all errors found
  */
-export function parseScenarioFile(
-  text: string,
-  fileName: string,
-  settingsField: SettingsField,
-): ScenarioFile {
-  return validateScenarioFile(readYaml(text, fileName), settingsField);
-}
-
-/** Like `parseScenarioFile`, for a file whose YAML has been read. */
 export function validateScenarioFile(
   { value: content, positions, diagnostics }: YamlFile,
   settingsField: SettingsField,
+  extension: FileExtension | undefined,
 ): ScenarioFile {
-  const schema = getSchema(content, settingsField);
+  const schema = getSchema(content, settingsField, extension);
   const result = v.safeParse(schema, content);
   if (!result.success)
     throwIfErrors([
@@ -41,15 +31,8 @@ export function validateScenarioFile(
   // A failed parse has thrown above, so these assertions only narrow the types.
   assert(result.success, 'every issue of the schema has a diagnostic');
   assert(typeof content === 'object' && content !== null, 'a file that fits the schema is a map');
-  const { cluster } = result.output;
-  // With `services`, the hosts come from that section instead of from `cluster`. Those of a workload do not
-  // count, so that `all` and `random` leave them out.
-  const hostCount = (findHostNames(content)?.length ?? cluster.nodes) - countWorkloadHosts(result.output);
-  const scenarioFile: ScenarioFile = {
-    ...result.output,
-    cluster: { ...cluster, nodes: hostCount },
-    fieldsInFile: listFields(content),
-  };
+  const validated: ScenarioFile = { ...result.output, fieldsInFile: listFields(content), extension };
+  const scenarioFile = extension?.prepare(validated) ?? validated;
   throwIfErrors([...diagnostics, ...checkAcrossFields(scenarioFile, positions)]);
   return scenarioFile;
 }
@@ -63,17 +46,22 @@ function listFields(content: object): readonly string[] {
 type ScenarioSchema = ReturnType<typeof createScenarioSchema>;
 
 /** The most recently built schema. Shrinking and sweeps parse many files with the same hosts. */
-let cached:
-  | { readonly key: string; readonly settingsField: SettingsField; readonly schema: ScenarioSchema }
-  | undefined;
+let cached: { readonly inputs: readonly unknown[]; readonly schema: ScenarioSchema } | undefined;
 
 /** Returns the schema for a file. It validates host names, so the hosts must first be read from the raw content. */
-function getSchema(content: unknown, settingsField: SettingsField): ScenarioSchema {
-  const names = findHostNames(content) ?? findMaelstromNodeNames(content);
+function getSchema(
+  content: unknown,
+  settingsField: SettingsField,
+  extension: FileExtension | undefined,
+): ScenarioSchema {
+  const names = extension?.findHostNames(content) ?? findMaelstromNodeNames(content);
   const hostCount = names?.length ?? guessHostCount(content);
-  const key = names?.join(' ') ?? `${hostCount}`;
-  if (cached?.key !== key || cached.settingsField !== settingsField)
-    cached = { key, settingsField, schema: createScenarioSchema(settingsField, hostCount, names) };
+  const inputs = [names?.join(' ') ?? hostCount, settingsField, extension];
+  if (!cached?.inputs.every((input, index) => input === inputs[index]))
+    cached = {
+      inputs,
+      schema: createScenarioSchema(settingsField, extension?.getFields(), hostCount, names),
+    };
   return cached.schema;
 }
 

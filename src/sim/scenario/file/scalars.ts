@@ -140,3 +140,5 @@ export function oneOf<const W extends string>(words: readonly W[], allowed = joi
     json: { enum: words },
   });
 }
+
+export const actionName = matching(/^[a-z][\w-]{0,99}$/, 'a name of letters, digits and hyphens');

@@ -1,10 +1,12 @@
 /** The schemas of a scenario file's `services` and `clients` sections: programs that run on simulated hosts. */
+
 import * as v from 'valibot';
 import type { HttpApi } from '../http-api.ts';
 import { type DatabaseName, nameServiceHosts, type ProcessPlan, SERVER_PORTS } from '../services.ts';
 import type { CommandApi, GrpcApi, TcpApi } from '../store-api.ts';
 import { actionFields } from './action-fields.ts';
 import { httpField } from './http-fields.ts';
+import { envField, pathOrCommand, variableValue } from './program-fields.ts';
 import { boolean, integer, matching, oneOf, text, tick } from './scalars.ts';
 import {
   choice,
@@ -24,18 +26,6 @@ export const DEFAULT_CLIENT_NAME = 'client';
 /** When clients start in a scenario that waits for nothing, which leaves services time to start listening. */
 export const CLIENT_START_TICK = 100;
 const MAX_HOSTS = 1000;
-
-/** The schema of a file's path or a command line. */
-export const pathOrCommand = text(1, 10_000);
-const variableText = text(0, 10_000);
-const booleanText = v.pipe(boolean, v.transform(String));
-const variableValue = choice('a text', [variableText, booleanText], (input) =>
-  typeof input === 'boolean' ? booleanText : variableText,
-);
-export const envField = optional(
-  recordOf(variableValue, 'variables and their values'),
-  'environment variables',
-);
 
 /** One text or a list of them. The result is a list. */
 function oneOrMore(item: ReturnType<typeof text>, noun: string) {

@@ -5,9 +5,8 @@
 
 import * as v from 'valibot';
 import { DEFAULT_SWARM_KINDS, SWARM_KINDS } from '../swarm/kinds.ts';
-import { actionName } from './action-fields.ts';
 import { MAX_HOST_COUNT } from './cluster-fields.ts';
-import { adviseOnRange, boolean, describeInteger, integer, oneOf, share } from './scalars.ts';
+import { actionName, adviseOnRange, boolean, describeInteger, integer, oneOf, share } from './scalars.ts';
 import { choice, listOf, objectOf, optional, required, valueOrObject } from './schema-builders.ts';
 import { checkRange, withCheck } from './with-check.ts';
 

@@ -12,8 +12,7 @@ import { DEFAULT_STARTS } from '../file/cluster-fields.ts';
 import { formatRatio } from '../file/exact-ratio.ts';
 import { listHostNames } from '../host-names.ts';
 import type { Scenario } from '../scenario.ts';
-import { isWorkloadHost, SERVICES_PLACEHOLDER } from '../services.ts';
-import { listSettingRemarks } from '../setting-remarks.ts';
+import { isWorkloadHost } from '../services.ts';
 import type { WatchPlan, WorkloadPlan } from '../workload.ts';
 import { isAtomicKind } from '../workload.ts';
 import { type Fields, toEntries, toEntry } from './acts.ts';
@@ -29,10 +28,9 @@ export type FileStyle = 'readable' | 'exact';
 export function toFileFields(scenario: Scenario, style: FileStyle): Fields {
   const { title, why, source, grading, seed, profile, settings, workload, expectations } = scenario;
   // These are added whenever the file is read, and would be wrong once its settings are edited.
-  const settingRemarks = listSettingRemarks(scenario);
+  const settingRemarks = scenario.system?.listRemarks(scenario) ?? [];
   const remarks = scenario.remarks.filter((remark) => !settingRemarks.includes(remark));
-  const { file: protocolFile, onError } = scenario.protocol ?? {};
-  const hasServices = protocolFile === SERVICES_PLACEHOLDER;
+  const hasServices = scenario.system !== undefined;
   const isReadable = style === 'readable';
   const networkActs = isReadable ? scenario.acts.filter(isNetworkAct) : [];
   const healAct = scenario.acts.find((act) => isHealAct(act, scenario));
@@ -57,7 +55,7 @@ export function toFileFields(scenario: Scenario, style: FileStyle): Fields {
     race: (scenario.race ?? scenario.raceSettings) && { ...scenario.raceSettings, ...scenario.race },
     blocking: scenario.blocking,
     timeFrom: scenario.startup?.timeFrom,
-    onError,
+    onError: scenario.onError,
     cluster: hasServices ? undefined : toClusterSection(scenario),
     network: {
       ...scenario.network,
@@ -97,7 +95,7 @@ function toHealFields({ heal }: Scenario, healAct: Act | undefined): Fields {
 }
 
 function toProtocolField({ protocol }: Scenario): Fields {
-  if (protocol === undefined || protocol.ownNode || protocol.file === SERVICES_PLACEHOLDER) return {};
+  if (protocol === undefined || protocol.ownNode) return {};
   const { file, speaks, env, firstNode } = protocol;
   if (speaks === undefined) return { protocol: file };
   return { protocol: omitUndefined({ command: file, speaks, env, firstNode }) };

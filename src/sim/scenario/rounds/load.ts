@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { must } from '../../../base/lib/assert.ts';
 import type { ScenarioFile } from '../file/scenario-fields.ts';
-import { workloadField } from '../file/workload-fields.ts';
+import { createWorkloadField } from '../file/workload-fields.ts';
 import { ONCE_SHARE } from '../workload.ts';
 import type { RoundCluster } from './limits.ts';
 
@@ -17,7 +17,9 @@ const SERVICE_TIMEOUT_MS = 2000;
  */
 export function planLoad(file: ScenarioFile, { targets }: RoundCluster, every: number): WorkloadSection {
   const isStated = (field: string): boolean => file.fieldsInFile.includes(field);
-  const stated = isStated('workload') ? must(file.workload, 'a workload') : v.parse(workloadField, {});
+  const stated: WorkloadSection = isStated('workload')
+    ? must(file.workload, 'a workload')
+    : v.parse(createWorkloadField(), {});
   const clients = isStated('workload.clients')
     ? stated.clients
     : Math.max(MIN_CLIENTS, CLIENTS_PER_HOST * targets.length);

@@ -77,3 +77,6 @@ export const FAULT_GENERATORS = {
 export type SwarmKind = keyof typeof FAULT_GENERATORS;
 export const DEFAULT_SWARM_KINDS = Object.keys(DEFAULT_GENERATORS) as readonly SwarmKind[];
 export const SWARM_KINDS = Object.keys(FAULT_GENERATORS) as readonly SwarmKind[];
+
+/** These apply only to services, and are among their default kinds. */
+export const SERVICE_KINDS: readonly SwarmKind[] = ['kill', 'term', 'connection'];

@@ -1,17 +1,11 @@
 /** The faults of a swarm of services: few in a run, so that each matters, and of any length. */
+
 import { SWARM_HEAL_TICK } from '../expand/schedule.ts';
 import type { StartupPlan } from '../services.ts';
-import { DEFAULT_SWARM_KINDS, type SwarmKind } from './kinds.ts';
+import type { PlannedFault } from '../swarm.ts';
+import { DEFAULT_SWARM_KINDS, SERVICE_KINDS, type SwarmKind } from './kinds.ts';
 import type { SwarmRandom } from './swarm-random.ts';
 
-export interface PlannedFault {
-  readonly kind: SwarmKind;
-  readonly at: number;
-  readonly until: number;
-}
-
-/** These apply only to services, and are among their default kinds. */
-export const SERVICE_KINDS: readonly SwarmKind[] = ['kill', 'term', 'connection'];
 /** These would take a client's results with them, or need its disk. */
 export const SPARES_CLIENTS: readonly SwarmKind[] = [
   'crash',

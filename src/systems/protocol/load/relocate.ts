@@ -1,7 +1,6 @@
 import { dirname, relative, resolve, sep } from 'node:path';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import type { WorkloadHostPlan } from '../../../sim/scenario/services.ts';
-import { type ProcessPlan, SERVICES_PLACEHOLDER } from '../../../sim/scenario/services.ts';
+import type { ProcessPlan, WorkloadHostPlan } from '../../../sim/scenario/services.ts';
 import { moveCommand } from '../../process/command-words.ts';
 
 /**
@@ -9,12 +8,10 @@ import { moveCommand } from '../../process/command-words.ts';
  * when the scenario in `fromFile` is saved as `toFile`.
  */
 export function relocateScenarioPaths(scenario: Scenario, fromFile: string, toFile: string): Scenario {
-  const { protocol } = scenario;
-  if (protocol === undefined) return scenario;
+  const { protocol, system } = scenario;
   const from = resolve(dirname(fromFile));
   const to = resolve(dirname(toFile));
-  // Services have only a placeholder in `protocol.file`. Their paths are in the hosts.
-  if (protocol.file === SERVICES_PLACEHOLDER && protocol.speaks === undefined) {
+  if (system !== undefined) {
     const hosts = scenario.hosts.map((host) =>
       host.process ? { ...host, process: moveProcess(host.process, from, to) } : host,
     );
@@ -25,6 +22,7 @@ export function relocateScenarioPaths(scenario: Scenario, fromFile: string, toFi
     };
     return { ...scenario, hosts, ...(finding && { finding }) };
   }
+  if (protocol === undefined) return scenario;
   // An external program declares what it `speaks`, and its `file` is a whole command line.
   const move = protocol.speaks === undefined ? movePath : moveCommand;
   return { ...scenario, protocol: { ...protocol, file: move(protocol.file, from, to) } };

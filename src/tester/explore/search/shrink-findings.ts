@@ -19,7 +19,7 @@ export interface FindingsToShrink {
 /** Plain data, which a worker can send. */
 export interface ShrunkFinding extends Pick<ShrinkResult, 'before' | 'after' | 'isMinimal'> {
   readonly key: string;
-  readonly scenario: Omit<Scenario, 'protocol'>;
+  readonly scenario: Omit<Scenario, 'system'>;
   readonly digest: string | undefined;
 }
 
@@ -46,7 +46,7 @@ export function shrinkFindings(
       });
       if (shrunk === undefined) continue;
       const { after, isMinimal, failure } = shrunk;
-      const { protocol: _, ...scenario } = describeRegression(
+      const { system: _, ...scenario } = describeRegression(
         { ...shrunk, failure: maskSecrets(failure) },
         { testcase, seed: original.seed },
       );

@@ -19,6 +19,7 @@ import {
   type Survey,
 } from '../../../sim/scenario/faults/aimed/aimed-fault.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { findCode } from '../../../sim/scenario/scenario.ts';
 import { nameServiceHosts } from '../../../sim/scenario/services.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
 import type { AnyNote } from '../../../sim/trace/kinds.ts';
@@ -153,7 +154,7 @@ export function summarize(
   const notes = events.flatMap((event) => (event.kind === 'noted' ? [event.note] : []));
   const reachedGoals = new Set(notes.flatMap((note) => (note.kind === 'goal-reached' ? [note.goal] : [])));
   const goals = [
-    ...(scenario.protocol?.program?.goals ?? []),
+    ...(findCode(scenario)?.goals ?? []),
     ...notes.flatMap((note) => (note.kind === 'goal-declared' ? [note.goal] : [])),
   ];
   const lines = new Set(

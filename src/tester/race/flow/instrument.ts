@@ -54,13 +54,13 @@ function withPlans(
   scenario: Scenario,
   change: (resolved: ProcessPlan, written: ProcessPlan) => ProcessPlan,
 ): Scenario {
-  const protocol = must(scenario.protocol, 'protocol');
-  const code = protocol.program as ServicesCode;
-  const program: ServicesCode = {
-    ...code,
-    resolvePlan: (written) => change(code.resolvePlan(written), written),
+  const system = must(scenario.system, 'services');
+  const original = system.code as ServicesCode;
+  const code: ServicesCode = {
+    ...original,
+    resolvePlan: (written) => change(original.resolvePlan(written), written),
   };
-  return { ...scenario, protocol: { ...protocol, program } };
+  return { ...scenario, system: { ...system, code } };
 }
 
 /** A supervisor may put its own words before a line. */

@@ -64,15 +64,15 @@ const TEXT_FIELD = /(?:"([\w-]+)"\s*:\s*"|(?:^|&)([\w%-]+)=)[A-Za-z]/g;
 
 /** Returns the scenario on a perfect network, without faults. A process that dies does not end its run. */
 export function toPlainScenario(scenario: Scenario): Scenario {
-  const { protocol, network, hosts } = scenario;
-  if (protocol === undefined || !hosts.some(({ process }) => process?.role === 'client'))
+  const { network, hosts } = scenario;
+  if (!hosts.some(({ process }) => process?.role === 'client'))
     throw new UntestableError(
       'it needs services, and a client that plays a flow of requests, such as clients: { user: { command: sh flow.sh } }; a client with a file needs after',
     );
   const { race: _, ...fields } = scenario;
   return {
     ...fields,
-    protocol: { ...protocol, onError: 'crash' },
+    onError: 'crash',
     startup: { timeFrom: 'ready', endsWithClients: true, awaitsStatements: true },
     network: { ...network, latency: { kind: 'uniform', min: 1, max: 1 }, reads: 'whole' },
     acts: [],

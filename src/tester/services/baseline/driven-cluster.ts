@@ -10,7 +10,7 @@ import { RequestQueue } from '../../../sim/clients/request-queue.ts';
 import type { ServingNode } from '../../../sim/clients/serving-node.ts';
 import { MAX_FAILOVER_TICKS } from '../../../sim/scenario/rounds/failover.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { listTargetHosts } from '../../../sim/scenario/scenario.ts';
+import { findCode, listTargetHosts } from '../../../sim/scenario/scenario.ts';
 import { runsApplication } from '../../../sim/scenario/services.ts';
 import type { WorkloadPlan } from '../../../sim/scenario/workload.ts';
 import { getRequestInterval, MAX_OPERATIONS } from '../../../sim/scenario/workload.ts';
@@ -94,7 +94,7 @@ export class DrivenCluster {
       end = { result: yield* script };
     }
     runScript(keepResult());
-    const program = must(scenario.protocol?.program, 'the code of the hosts');
+    const program = must(findCode(scenario), 'the code of the hosts');
     const run = { simulation, program, seed: scenario.seed, playTick: () => simulation.playTick() };
     const hang = playUntilOverOrHung(run, () => end !== undefined || simulation.isOver);
     if (end === undefined)

@@ -1,7 +1,7 @@
 import { findCause } from '../../../base/lib/error-cause.ts';
 import type { Tick } from '../../../base/lib/numbers.ts';
 import type { SignalName } from '../../../sim/scenario/faults/hosts/host-controls.ts';
-import type { CustomProtocol } from '../../../sim/scenario/protocol-program.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { sanitizeOutput } from '../../../sim/trace/format/name.ts';
 import type { CommonNote } from '../../../sim/trace/kinds.ts';
 import { formatLogLine, SKIPPED_SET_UP } from '../../../sim/trace/process-note.ts';
@@ -27,7 +27,7 @@ export interface ServiceOptions {
   readonly host: Host;
   readonly code: ServicesCode;
   readonly progress: Progress;
-  readonly onError: CustomProtocol['onError'];
+  readonly onError: Scenario['onError'];
   readonly onSpawn: (process: KernelProcess) => void;
   readonly onProcessEnd: () => void;
   /** Whether the set-up of the run waits for this service. */

@@ -221,7 +221,7 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
     });
     kernel.now = now;
     const { requests, progress } = this;
-    const onError = this.#scenario.protocol?.onError;
+    const { onError } = this.#scenario;
     return new KernelNode(kernel, {
       host,
       code: this.#code,

@@ -6,6 +6,7 @@ import type { Stop } from '../../../runner/explain/steps/line.ts';
 import { closeSimulation, openSimulation } from '../../../runner/run/simulation.ts';
 import { createRecorder } from '../../../runner/run/trace.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { findCode } from '../../../sim/scenario/scenario.ts';
 import { type Host, isRunning } from '../../../sim/world/host.ts';
 import type { World } from '../../../sim/world/world.ts';
 import { withoutSnapshots } from '../../../systems/process/snapshot-switch.ts';
@@ -48,7 +49,7 @@ export function visitStop(
   stop: Stop,
   { findsOrigins = false, atStop, afterTick }: Visitor,
 ): void {
-  const program = must(scenario.protocol?.program, 'services');
+  const program = must(findCode(scenario), 'services');
   let visitError: unknown;
   const watch = new CallWatch(scenario, stop, findsOrigins, () => {
     // Within a step, an error would count as one of the service.

@@ -7,17 +7,35 @@ import { APPLICATION_FILE, WORKER_FLAGS } from '../../../base/os/home.ts';
 import { isInMacrotask } from '../../../base/os/run-in-macrotask.ts';
 import { maskSecrets } from '../../../base/os/secrets.ts';
 import { badInput, UserError } from '../../../base/os/user-error.ts';
-import type { UnmeasuredTestcase } from '../../../runner/open/load.ts';
 import { rescueLogs } from '../../../runner/open/rescue-logs.ts';
 import type { Testcase, TestcaseText } from '../../../runner/open/testcase.ts';
-import { runsServices } from '../../../runner/run/scenario-kind.ts';
 import { type CodeFacts, mergeCodeFacts } from '../../../runner/search/pool/code-facts.ts';
+import type { RoundChoice } from '../../../sim/nemesis/plan/expand.ts';
 import type { Baseline } from '../../../sim/scenario/baseline.ts';
 import type { BaselineNeeds } from '../../../sim/scenario/expand/baseline.ts';
 import { findPlace } from '../../../sim/scenario/file/positions.ts';
 import { readYaml } from '../../../sim/scenario/file/yaml-text.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { runsServices } from '../../scenario/runs-services.ts';
 import { BASELINE_SEED, measureBaseline } from '../baseline/measure-baseline.ts';
 import { createProgressNotes } from './progress-notes.ts';
+
+declare module '../../../runner/open/testcase.ts' {
+  interface Testcase {
+    /** For services with rounds: builds the scenario with other rounds, and with the same baseline and snapshots. */
+    readonly buildWith?: (seed: number, choice: RoundChoice) => Scenario;
+    /** Measures the baseline in this process, so that `build` need not start another. Not for promise callbacks. */
+    readonly measureHere?: (outFolder?: string) => Baseline;
+    /** Has `measure` find the baseline of services, unless it is known. */
+    readonly measureWith?: (measure: (source: TestcaseText) => Promise<Baseline>) => Promise<void>;
+    /** Set if it has a baseline: what that must find out, and `source` without it. */
+    readonly unmeasured?: { readonly needs: BaselineNeeds; readonly source: TestcaseText };
+  }
+}
+
+export type UnmeasuredTestcase = Omit<Testcase, 'build'> & {
+  readonly build: (seed: number, baseline?: Baseline, choice?: RoundChoice) => Scenario;
+};
 
 /** Tells a worker process to read a testcase from its standard input, and to print its baseline. */
 export const MEASURE_VARIABLE = 'ORRERY_MEASURE_BASELINE';

@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import test from 'ava';
-import { readScenarioFile } from '../../../../src/runner/open/parse/scenario-file.ts';
 import { readTestcase } from '../../../../src/runner/open/parse/testcase.ts';
 import { changeScenario } from '../../../../src/runner/report/recording/change-scenario.ts';
 import { playScenario } from '../../../../src/runner/report/recording/played-run.ts';
 import { loadTestcase } from '../../../../src/tester/load.ts';
+import { readScenarioFile } from '../../../../src/tester/scenario/read.ts';
 import { testcases } from '../../../cli/application.ts';
 import { writeNode } from '../../../store/own/edited-node.ts';
 

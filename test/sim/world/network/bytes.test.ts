@@ -1,9 +1,9 @@
 import test from 'ava';
 import { tick } from '../../../../src/base/model/time.ts';
-import { readScenarioFile } from '../../../../src/runner/open/parse/scenario-file.ts';
 import { Network, type PacketSink } from '../../../../src/sim/world/network/network.ts';
 import { RandomStreams } from '../../../../src/sim/world/random-streams.ts';
 import { measureMessage } from '../../../../src/store/format/message-size.ts';
+import { readScenarioFile } from '../../../../src/tester/scenario/read.ts';
 import { EVERY_LINK, HOSTS, ONE_TICK } from './experiment.ts';
 
 test('with bytesPerTick, a packet leaves with its last byte, behind the others of its link', (t) => {

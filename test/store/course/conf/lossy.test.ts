@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import test from 'ava';
 import { formatScenario } from '../../../../src/runner/open/parse/format-scenario.ts';
-import { readScenarioFile } from '../../../../src/runner/open/parse/scenario-file.ts';
 import { runTestcase } from '../../../../src/runner/open/run-testcase.ts';
 import { gradeRun, judgeRun } from '../../../../src/runner/run/judge-run.ts';
 import { loadTestcase } from '../../../../src/tester/load.ts';
+import { readScenarioFile } from '../../../../src/tester/scenario/read.ts';
 import { testcases } from '../../../cli/application.ts';
 import { IS_SOAK } from '../../../soak.ts';
 

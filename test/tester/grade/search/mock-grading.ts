@@ -2,12 +2,12 @@
 
 import { Budget } from '../../../../src/base/os/budget.ts';
 import { CONSISTENCY_MODELS } from '../../../../src/check/consistency/check-model.ts';
-import { readScenarioFile } from '../../../../src/runner/open/parse/scenario-file.ts';
 import { AcceptedKeys } from '../../../../src/runner/search/accepted/accepted-keys.ts';
 import { listOpenFindings, placeFindings } from '../../../../src/tester/grade/grade-findings.ts';
 import { describeAdvice } from '../../../../src/tester/grade/report/advice.ts';
 import { createGradeReport } from '../../../../src/tester/grade/report/report.ts';
 import { StoreGrading } from '../../../../src/tester/grade/search/grade-store.ts';
+import { readScenarioFile } from '../../../../src/tester/scenario/read.ts';
 
 export const TESTED = {
   faults: { any: 1 },

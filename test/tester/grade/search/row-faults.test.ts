@@ -2,9 +2,9 @@
 
 import test from 'ava';
 import { formatScenario } from '../../../../src/runner/open/parse/format-scenario.ts';
-import { readScenarioFile } from '../../../../src/runner/open/parse/scenario-file.ts';
 import { Interpreter } from '../../../../src/sim/nemesis/interpreter.ts';
 import { listSituations, planRun } from '../../../../src/tester/grade/search/situations.ts';
+import { readScenarioFile } from '../../../../src/tester/scenario/read.ts';
 import { playDry } from '../../../sim/nemesis/play-dry.ts';
 import { parse } from './mock-grading.ts';
 

@@ -1,8 +1,8 @@
 import test from 'ava';
 import { formatScenario } from '../../../../src/runner/open/parse/format-scenario.ts';
-import { parseScenario } from '../../../../src/runner/open/parse/scenario-file.ts';
 import { buildScenario } from '../../../../src/sim/scenario/build.ts';
 import { getEpochMs } from '../../../../src/sim/scenario/date.ts';
+import { parseScenario } from '../../../../src/tester/scenario/read.ts';
 import { runProject, testTraced } from './run-project.ts';
 
 const parse = (date: string) => parseScenario(`date: ${date}\nservices: { db: { file: db.js } }`, 'x.yaml');

@@ -1,7 +1,7 @@
 import test from 'ava';
 import { formatScenario } from '../../../../src/runner/open/parse/format-scenario.ts';
-import { parseScenario } from '../../../../src/runner/open/parse/scenario-file.ts';
 import { buildScenario } from '../../../../src/sim/scenario/build.ts';
+import { parseScenario } from '../../../../src/tester/scenario/read.ts';
 import { runProject, testTraced } from './run-project.ts';
 
 const build = (text: string) => buildScenario(parseScenario(text, 'x.yaml'), 1);

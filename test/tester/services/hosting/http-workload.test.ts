@@ -1,12 +1,12 @@
 import test from 'ava';
 import { must } from '../../../../src/base/lib/assert.ts';
 import { formatScenario } from '../../../../src/runner/open/parse/format-scenario.ts';
-import { parseScenario } from '../../../../src/runner/open/parse/scenario-file.ts';
 import { replaceWorkload } from '../../../../src/runner/shrink/workload.ts';
 import { buildScenario } from '../../../../src/sim/scenario/build.ts';
 import type { HttpRoute } from '../../../../src/sim/scenario/http-api.ts';
 import { findRoute } from '../../../../src/sim/scenario/http-api.ts';
 import type { ClientRequest } from '../../../../src/sim/scenario/protocol.ts';
+import { parseScenario } from '../../../../src/tester/scenario/read.ts';
 import { toStoreRequest } from '../../../../src/tester/services/node/http/store-routes.ts';
 import { readResponse } from '../../../../src/tester/services/responses/interpret.ts';
 import { runProject } from './run-project.ts';

@@ -3,11 +3,11 @@ import { must } from '../../../../src/base/lib/assert.ts';
 import { runInMacrotask } from '../../../../src/base/os/run-in-macrotask.ts';
 import { findFailures } from '../../../../src/runner/explain/identity/failures.ts';
 import { formatScenario } from '../../../../src/runner/open/parse/format-scenario.ts';
-import { parseScenario } from '../../../../src/runner/open/parse/scenario-file.ts';
 import { shrink } from '../../../../src/runner/shrink/shrink.ts';
 import { buildScenario } from '../../../../src/sim/scenario/build.ts';
 import { nameServiceHosts } from '../../../../src/sim/scenario/services.ts';
 import { loadTestcase } from '../../../../src/tester/load.ts';
+import { parseScenario } from '../../../../src/tester/scenario/read.ts';
 import { runProject, writeProject } from './run-project.ts';
 
 const FILES = {

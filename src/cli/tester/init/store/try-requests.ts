@@ -5,14 +5,13 @@ import { runScript, type Script, sleep } from '../../../../base/lib/script.ts';
 import { key as toKey } from '../../../../base/model/ids.ts';
 import type { Operation } from '../../../../base/model/operation.ts';
 import { isUserError } from '../../../../runner/open/internal-error.ts';
-import { readScenarioFile } from '../../../../runner/open/parse/scenario-file.ts';
 import { closeSimulation } from '../../../../runner/run/simulation.ts';
 import { dropSnapshots } from '../../../../runner/run/snapshots.ts';
 import type { LearnedResponses } from '../../../../sim/scenario/baseline.ts';
-import { SERVICES_PLACEHOLDER } from '../../../../sim/scenario/services.ts';
 import type { RareEvent } from '../../../../sim/trace/event.ts';
 import { TracerError } from '../../../../systems/sandbox/tracer-error.ts';
 import { loadServicesSystem } from '../../../../tester/load.ts';
+import { readScenarioFile } from '../../../../tester/scenario/read.ts';
 import { DrivenCluster } from '../../../../tester/services/baseline/driven-cluster.ts';
 import { ResponseProbe } from '../../../../tester/services/baseline/probe-responses.ts';
 import { WorkloadRequests } from '../../../../tester/services/hosting/workload-requests.ts';
@@ -87,8 +86,8 @@ function runTrial<Result extends object>(
   try {
     // Loading it as a testcase would measure the whole baseline.
     const { build, services = [] } = readScenarioFile(addMissing(text, ROUNDS), file);
-    const program = loadServicesSystem(bundleServices(file, services));
-    cluster = new GuessedCluster({ ...build(1), protocol: { file: SERVICES_PLACEHOLDER, program } });
+    const system = loadServicesSystem(bundleServices(file, services));
+    cluster = new GuessedCluster({ ...build(1), system });
     cluster.plan.timeoutTicks = TIMEOUT_MS;
     const events: RareEvent[] = [];
     cluster.recorder.listen((event) => void events.push(event));

@@ -1,6 +1,6 @@
 import test from 'ava';
 import { formatScenario } from '../../../../../src/runner/open/parse/format-scenario.ts';
-import { readScenarioFile } from '../../../../../src/runner/open/parse/scenario-file.ts';
+import { readScenarioFile } from '../../../../../src/tester/scenario/read.ts';
 import { loadPrograms, runPrograms } from '../../node/run-programs.ts';
 import { runProject, testTraced } from '../run-project.ts';
 

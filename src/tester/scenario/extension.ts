@@ -1,0 +1,73 @@
+/** All that the tester hands to the parser of scenario files, and through it to the runner. */
+
+import { checkWatchOrder } from '../../check/recovery/watch-order.ts';
+import { nameHosts } from '../../runner/run/create-wording.ts';
+import { listCaveats } from '../../runner/run/list-caveats.ts';
+import { KEYS_PER_HOST } from '../../runner/run/recovery/covering-writes.ts';
+import { listAccesses } from '../../runner/run/recovery/judge-recovery.ts';
+import { withRounds } from '../../sim/nemesis/plan/expand.ts';
+import { completeScenario, completeWorkload } from '../../sim/scenario/expand/complete.ts';
+import { planServicesWithReruns, planStartup } from '../../sim/scenario/expand/services.ts';
+import { countWorkloadHosts } from '../../sim/scenario/expand/workload-hosts.ts';
+import type { FileExtension } from '../../sim/scenario/extension.ts';
+import { checkRecovery } from '../../sim/scenario/file/check-recovery.ts';
+import { checkServiceFields } from '../../sim/scenario/file/check-services.ts';
+import type { ScenarioFile } from '../../sim/scenario/file/scenario-fields.ts';
+import { findHostNames } from '../../sim/scenario/file/service-fields.ts';
+import { TESTER_FIELDS } from '../../sim/scenario/file/tester-fields.ts';
+import type { ExternalSystem } from '../../sim/scenario/scenario.ts';
+import { hasAdapter, hasOwnClient, listServerHosts } from '../../sim/scenario/scenario.ts';
+import { listSettingRemarks } from '../../sim/scenario/setting-remarks.ts';
+import { drawServiceFaults } from '../../sim/scenario/swarm/service-swarm.ts';
+import { SwarmRandom } from '../../sim/scenario/swarm/swarm-random.ts';
+
+export const TESTER_EXTENSION: FileExtension = {
+  getFields: () => TESTER_FIELDS,
+  findHostNames,
+  prepare: (file) => withRounds(file.services === undefined ? file : withServices(file)),
+  check(file, reportError) {
+    checkServiceFields(file, reportError);
+    checkRecovery(file, reportError);
+  },
+  planHosts: planServicesWithReruns,
+  planStartup,
+  completeWorkload,
+  drawFaults(file, seed, baseline) {
+    const { expandRounds, services, swarm, faults } = file;
+    if (expandRounds !== undefined) return expandRounds(file, seed, baseline);
+    if (services === undefined || swarm === undefined) return undefined;
+    return { ...file, faults: [...faults, ...drawServiceFaults(file, swarm, new SwarmRandom(seed))] };
+  },
+  completeScenario,
+};
+
+const formatMs = (ticks: number | string): string => `${ticks} ms`;
+
+/** Services as a system, before their code is loaded. `../load.ts` adds the members that run it. */
+export const SERVICES: ExternalSystem = {
+  name: 'services',
+  extension: TESTER_EXTENSION,
+  listRemarks: listSettingRemarks,
+  createWording: (scenario) => ({
+    ...nameHosts(scenario),
+    isOfServices: true,
+    ...(hasOwnClient(scenario) && { ownClient: hasAdapter(scenario) ? 'the adapter' : 'the command' }),
+    time: formatMs,
+    duration: formatMs,
+  }),
+  countCoveringKeys: (scenario) => KEYS_PER_HOST * listServerHosts(scenario).length,
+  checkers: { watches: ({ trace, scenario }) => checkWatchOrder(trace, listAccesses(trace, scenario)) },
+  // Their assertions are checked if they have any, or if nothing else would judge the run.
+  listCheckers: ({ system }, { passedAssertions, failedAssertions }, isJudged) =>
+    system?.code?.hasAlways || passedAssertions.size + failedAssertions.length > 0 || !isJudged
+      ? ['always']
+      : [],
+  listCaveats,
+};
+
+/** The hosts come from `services` instead of from `cluster`. Those of a workload do not count, so that `all` and `random` leave them out. */
+function withServices(file: ScenarioFile): ScenarioFile {
+  const workloadHostCount = countWorkloadHosts(file);
+  const nodes = (findHostNames(file)?.length ?? 0) - workloadHostCount;
+  return { ...file, system: SERVICES, cluster: { ...file.cluster, nodes }, workloadHostCount };
+}
