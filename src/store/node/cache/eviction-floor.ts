@@ -53,16 +53,17 @@ export class EvictionFloor {
   }
 
   /**
-   * Takes over another replica's floor. Any record up to it may be one that an evicted write has replaced.
+   * Takes over another replica's floor, and evicts the records up to it that a write evicted there may have replaced.
+   * @param mayBeReplaced by default, any of them may
    * @returns false if some of those records remain, so that it must be called again
    */
-  adopt(floor: Version, effects: Effects): boolean {
+  adopt(floor: Version, effects: Effects, mayBeReplaced: (key: Key) => boolean = () => true): boolean {
     const store = this.#store;
     const keys: Key[] = [];
     let isComplete = true;
     for (const key of store.keys()) {
       const record = store.getNewest(key);
-      if (record === undefined || compareVersion(record.version, floor) > 0) continue;
+      if (record === undefined || compareVersion(record.version, floor) > 0 || !mayBeReplaced(key)) continue;
       if (record === store.getDurable(key) && keys.length < MAX_KEYS_PER_STEP) keys.push(key);
       else isComplete = false;
     }

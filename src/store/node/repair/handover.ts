@@ -135,13 +135,16 @@ export function planOffersBeforeChange(
   oldReplicas: readonly NodeId[],
   newReplicas: readonly NodeId[],
 ): OfferPlan {
-  const isMoved =
-    oldReplicas.length !== newReplicas.length ||
-    oldReplicas.some((replica) => !newReplicas.includes(replica));
   // The old replicas go in their order of preference. Any other node goes after them all.
   const rank = oldReplicas.indexOf(self);
   return {
-    targets: isMoved ? newReplicas.filter((replica) => replica !== self) : [],
+    targets: isMoved(oldReplicas, newReplicas) ? newReplicas.filter((replica) => replica !== self) : [],
     rank: rank === -1 ? oldReplicas.length : rank,
   };
+}
+
+export function isMoved(oldReplicas: readonly NodeId[], newReplicas: readonly NodeId[]): boolean {
+  return (
+    oldReplicas.length !== newReplicas.length || oldReplicas.some((replica) => !newReplicas.includes(replica))
+  );
 }

@@ -4,6 +4,7 @@ import type { StoredRecord } from '../../../base/model/record.ts';
 import type { Tick } from '../../../base/model/time.ts';
 import type { KeyVersion, Version } from '../../../base/model/version.ts';
 import { compareVersion } from '../../../base/model/version.ts';
+import type { FloorAdoption } from '../cache/floor-adoption.ts';
 import type { CoreMessage, CoreMessageOf, WriteJudgement } from '../core/message.ts';
 import { createReadNote } from '../core/note.ts';
 import { Replica } from '../core/replica/replica.ts';
@@ -27,6 +28,7 @@ export class ClusterReplica extends Replica {
   declare protected readonly store: RecordStore;
   readonly #getPromisedBallot: (key: Key) => Version | undefined;
   readonly #purgeGuard: PurgeGuard;
+  readonly #floorAdoption: FloorAdoption | undefined;
 
   /** @param getPromisedBallot returns the ballot promised for a key. Lower versions must be refused. */
   constructor(
@@ -34,8 +36,10 @@ export class ClusterReplica extends Replica {
     settings: Settings,
     purgeGuard: PurgeGuard,
     getPromisedBallot: (key: Key) => Version | undefined,
+    floorAdoption?: FloorAdoption,
   ) {
     super(store, settings);
+    this.#floorAdoption = floorAdoption;
     this.#getPromisedBallot = getPromisedBallot;
     this.#purgeGuard = purgeGuard;
   }
@@ -99,14 +103,12 @@ export class ClusterReplica extends Replica {
     now: Tick,
     effects: Effects,
   ): void {
-    const held: KeyVersion[] = [];
+    const held = [...(this.#floorAdoption?.onOffer(from, message.entries, now, effects) ?? [])];
     const { promises = [] } = message;
     for (const promise of promises) {
       this.#adoptPromise(promise, effects);
       if (!message.entries.some(({ key }) => key === promise.key)) held.push(promise);
     }
-    for (const entry of message.entries)
-      if (entry.key === FLOOR_KEY && this.store.evictionFloor.adopt(entry.version, effects)) held.push(entry);
     const entries = message.entries.filter(({ key }) => key !== FLOOR_KEY);
     super.onOffer(from, { kind: 'offer', entries }, now, effects, held);
   }
