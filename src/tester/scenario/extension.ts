@@ -1,5 +1,6 @@
 /** All that the tester hands to the parser of scenario files, and through it to the runner. */
 
+import { formatCount } from '../../base/lib/words.ts';
 import { checkWatchOrder } from '../../check/recovery/watch-order.ts';
 import { nameHosts } from '../../runner/run/create-wording.ts';
 import { listCaveats } from '../../runner/run/list-caveats.ts';
@@ -41,6 +42,8 @@ export const TESTER_EXTENSION: FileExtension = {
   completeScenario,
 };
 
+const MAX_NAMED_HOSTS = 10;
+
 const formatMs = (ticks: number | string): string => `${ticks} ms`;
 
 /** Services as a system, before their code is loaded. `../load.ts` adds the members that run it. */
@@ -51,6 +54,10 @@ export const SERVICES: ExternalSystem = {
   createWording: (scenario) => ({
     ...nameHosts(scenario),
     isOfServices: true,
+    // Services differ from each other, so their count alone says little.
+    group(nodes) {
+      return nodes.length > MAX_NAMED_HOSTS ? formatCount(nodes.length, 'host') : this.labels(nodes);
+    },
     ...(hasOwnClient(scenario) && { ownClient: hasAdapter(scenario) ? 'the adapter' : 'the command' }),
     time: formatMs,
     duration: formatMs,

@@ -2,8 +2,9 @@ import test from 'ava';
 import { createActDetails } from '../../../src/cli/run/act-details.ts';
 import { ActFormatter } from '../../../src/runner/report/terminal/act-formatter.ts';
 import { PLAIN } from '../../../src/runner/report/terminal/paint.ts';
+import { createWording } from '../../../src/runner/run/create-wording.ts';
 import type { RareEvent } from '../../../src/sim/trace/event.ts';
-import { NODE_WORDING } from '../../../src/sim/trace/format/wording.ts';
+import { readScenarioFile } from '../../../src/tester/scenario/read.ts';
 import { formatCluster, loadCluster } from '../../tester/services/hosting/small-cluster.ts';
 
 /** Events as plain data: brands are of no interest here. */
@@ -36,12 +37,14 @@ const replied = (tick: number, request: number, outcome: object): Plain => ({
 const ok = { kind: 'ok', value: 'v' };
 
 test('hosts of services that start together are listed, so that they can be named', (t) => {
-  const formatter = new ActFormatter({ detailOf: () => undefined, hostOf: (node) => node }, PLAIN, {
-    ...NODE_WORDING,
-    isOfServices: true,
-  });
+  const scenario = readScenarioFile('services: { db: { file: db.js, hosts: 3 } }\nend: 9', 't.yaml').build();
+  const formatter = new ActFormatter(
+    { detailOf: () => undefined, hostOf: (node) => node },
+    PLAIN,
+    createWording(scenario),
+  );
   for (const node of [2, 3]) formatter.add({ kind: 'host-started', tick: 0, node } as unknown as RareEvent);
-  t.deepEqual(formatter.end(), ['  tick 0     start nodes 2 and 3']);
+  t.deepEqual(formatter.end(), ['  0 ms     start db2, db3']);
 });
 
 test('nodes that start one tick after another share a line', (t) => {

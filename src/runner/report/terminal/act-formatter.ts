@@ -1,5 +1,4 @@
 import type { Ratio } from '../../../base/lib/ratio.ts';
-import { formatCount } from '../../../base/lib/words.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
 import { formatAction } from '../../../sim/trace/format/action.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
@@ -18,8 +17,6 @@ export interface ActDetails {
   /** Whether the node's host boots without its server, which only the action `join` starts. */
   readonly isStandby?: (node: number) => boolean;
 }
-
-const MAX_NAMED_HOSTS = 10;
 
 /** An output line that is still collecting its events. */
 type PendingLine = { readonly firstTick: number; lastTick: number } & LineContent;
@@ -235,7 +232,7 @@ export class ActFormatter {
   #format(line: PendingLine): readonly string[] {
     switch (line.kind) {
       case 'starts':
-        return [`start ${this.#formatStarted(line.nodes)}`];
+        return [`start ${this.#wording.group(line.nodes)}`];
       case 'action':
         return [formatNodeAction(line.action, line.nodes, this.#paint, this.#wording)];
       case 'requests':
@@ -243,12 +240,6 @@ export class ActFormatter {
       case 'text':
         return [line.text];
     }
-  }
-
-  #formatStarted(nodes: readonly number[]): string {
-    // Services differ from each other, so their count alone says little.
-    if (nodes.length > 1 && !this.#wording.isOfServices) return formatCount(nodes.length, 'node');
-    return nodes.length > MAX_NAMED_HOSTS ? formatCount(nodes.length, 'host') : this.#wording.labels(nodes);
   }
 }
 

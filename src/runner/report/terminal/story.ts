@@ -25,7 +25,7 @@ export function formatStory(story: Story, paint: Paint, wording: Wording): reado
     ...wrapText(failure, INDENT, HANGING_INDENT).map((line) => paint.bad(line)),
     '',
     ...conditionLines.map((line) => paint.faint(line)),
-    ...(conditions.length === 0 && wording.isOfServices ? [] : ['']),
+    ...(conditions.length === 0 ? [] : ['']),
     ...formatSteps(lines, paint, wording),
   ];
 }

@@ -15,6 +15,8 @@ export interface Wording {
   readonly label: (node: number) => string;
   /** Sorted: `nodes 1–3 and 5`, or `db1, shop1`. */
   readonly labels: (nodes: readonly number[]) => string;
+  /** The hosts that start together: `4 nodes`, or `db1, shop1`. */
+  readonly group: (nodes: readonly number[]) => string;
   /** `tick 5`, or `5 ms`. Takes a range or a padded number as text. */
   readonly time: (tick: number | string) => string;
   /** `5 ticks`, or `5 ms`. */
@@ -28,6 +30,9 @@ export const NODE_WORDING: Wording = {
   names: (nodes) => joinWithAnd(nodes.map(nodeName)),
   label: (node) => `node ${node}`,
   labels: (nodes) => `node${nodes.length === 1 ? '' : 's'} ${formatRanges(nodes)}`,
+  group(nodes) {
+    return nodes.length > 1 ? formatCount(nodes.length, 'node') : this.labels(nodes);
+  },
   time: (tick) => `tick ${tick}`,
   duration: (ticks) => formatCount(ticks, 'tick'),
 };
