@@ -19,7 +19,7 @@ const crashes = (tick: number, ...nodes: number[]) => atTick(tick, hostEvents('h
 const oldRead = atTick(50, requested(9, 'read'), decided(9, 'read a', '1@n1'), replied(9, 'ok a'));
 const STALE = { broken: 'a stale read' };
 
-testChecker('quorum-reads', (trace) => checkQuorumReads(trace, { quorum: 2 }), [
+testChecker('quorum-reads', (trace) => checkQuorumReads(trace, { quorum: 2, allowsLoss: true }), [
   {
     title: 'an old value after two replicas failed',
     events: [written, crashes(10, 2, 3), oldRead],
@@ -42,6 +42,18 @@ testChecker('quorum-reads', (trace) => checkQuorumReads(trace, { quorum: 2 }), [
   },
   { title: 'no read', events: [written], expected: 'undecided' },
 ]);
+
+testChecker(
+  'quorum-reads without an allowed loss',
+  (trace) => checkQuorumReads(trace, { quorum: 2, allowsLoss: false }),
+  [
+    {
+      title: 'an old value after two replicas failed',
+      events: [written, crashes(10, 2, 3), oldRead],
+      expected: 'undecided',
+    },
+  ],
+);
 
 const pending = [
   ...hostEvents('host-started', 1, 2),
