@@ -57,6 +57,8 @@ export interface LearnedResponses {
   /** The places of the value in the response to a read, as in a route. Without any, it is the exact body. */
   readonly values: readonly string[];
   readonly missing: readonly string[];
+  /** Errors that reads got for keys without a value. */
+  readonly missingOrErrors?: readonly string[];
   readonly readErrors: readonly string[];
   readonly acknowledgements: readonly string[];
   readonly writeErrors: readonly string[];

@@ -21,6 +21,7 @@ export const baselineField = valueOrObject(
       objectOf({
         values: optional(kinds, 'places of the value', []),
         missing: optional(kinds, 'responses for a missing key', []),
+        missingOrErrors: optional(kinds, 'errors that were responses for a missing key'),
         readErrors: optional(kinds, 'errors of reads', []),
         acknowledgements: optional(kinds, 'acknowledgements', []),
         writeErrors: optional(kinds, 'errors of writes', []),

@@ -39,7 +39,9 @@ export function readResponse(
         ? { widePattern: suggestPattern(withoutDrifts(given)) }
         : {}),
       meanings: listMeanings(given),
-      likelyMeaning: nameMeaning(answer ?? (result && seemsResult(given) ? result : undefined)),
+      likelyMeaning: nameMeaning(
+        answer ?? (result && (rule === 'missing or error' || seemsResult(given)) ? result : undefined),
+      ),
       ...(result && { result }),
       ...(like && changes.every(({ isDrift }) => isDrift) && { drifts: changes.map(({ name }) => name) }),
     };

@@ -7,7 +7,7 @@ import type { Routes } from '../../../sim/scenario/store-api.ts';
 import { learnDetails, letVary } from './details.ts';
 import { mayMeanMissing } from './learn.ts';
 import type { StoreExchange, StoreResponse } from './response-kind.ts';
-import { getKind, hasKind } from './response-kind.ts';
+import { getKind, hasKind, saysRefusal } from './response-kind.ts';
 
 /** Such an operation, or the read of a key that was deleted. */
 export interface ProbedChange extends StoreExchange {
@@ -43,9 +43,14 @@ export function learnChanges(
   const mismatches = all.filter(
     ({ outcome, kind }) => outcome === 'mismatch' && !listKinds(done).includes(kind),
   );
+  // A deleted key may have an error of its own, such as 500 with "tombstone".
+  const doubtful = all.filter(
+    ({ name, response }) => name === 'read' && !mayMeanMissing(response) && !saysRefusal(response),
+  );
   const details = must(learned.details, 'the details of a baseline');
   return {
     ...learned,
+    ...(doubtful.length > 0 && { missingOrErrors: listKinds(doubtful, learned.missingOrErrors) }),
     ...Object.fromEntries(done.map(({ name }) => [name, listKinds(done.filter((one) => one.name === name))])),
     ...(ofWrites.length > 0 && { missingForWrites: listKinds(ofWrites) }),
     missing: listKinds(

@@ -117,8 +117,9 @@ function learnReads(
   keys: readonly ProbedKey[],
   places: readonly string[],
   signs: readonly string[],
-): Learned<'missing' | 'readErrors', 'missing' | 'values'> {
+): Learned<'missing' | 'missingOrErrors' | 'readErrors', 'missing' | 'values'> {
   const kindsByHost: string[][] = [];
+  const errorsByHost: string[][] = [];
   const withoutValue = new Map<string, { readonly response: StoreResponse; readonly key: string }>();
   const withValue = new Set<string>();
   const found: StoreResponse[] = [];
@@ -137,15 +138,16 @@ function learnReads(
         withValue.add(toKind(response));
         found.push(response);
         if (first) absent.push([toKind(first), first]);
-        if (first && mayMeanMissing(first)) kindsByHost[host] = [...(kindsByHost[host] ?? []), toKind(first)];
+        if (first === undefined || saysRefusal(first)) continue;
+        const byHost = mayMeanMissing(first) ? kindsByHost : errorsByHost;
+        byHost[host] = [...(byHost[host] ?? []), toKind(first)];
       }
     }
   }
-  // A rare response is rather a passing error.
-  const missing = new Set(
-    kindsByHost.flatMap((kinds) =>
-      kinds.filter((kind) => 3 * kinds.filter((other) => other === kind).length > kinds.length),
-    ),
+  const missing = new Set(kindsByHost.flatMap(listUsual));
+  // A host that has another response for a missing key has only had a passing error.
+  const doubtful = new Set(
+    errorsByHost.flatMap((kinds, host) => (kindsByHost[host] ? [] : listUsual(kinds))),
   );
   const readErrors: string[] = [];
   for (const [kind, { response, key }] of withoutValue) {
@@ -162,12 +164,18 @@ function learnReads(
   const isTelling = (kind: string): boolean => !withValue.has(kind);
   return {
     missing: [...missing].filter(isTelling),
+    ...(doubtful.size > 0 && { missingOrErrors: [...doubtful].filter(isTelling) }),
     readErrors: readErrors.filter(isTelling),
     details: {
       values: learnDetails(found),
       missing: learnDetails(absent.flatMap(([kind, response]) => (missing.has(kind) ? [response] : []))),
     },
   };
+}
+
+/** A rare response is rather a passing error. */
+function listUsual(kinds: readonly string[]): readonly string[] {
+  return kinds.filter((kind) => 3 * kinds.filter((other) => other === kind).length > kinds.length);
 }
 
 export function mayMeanMissing(response: StoreResponse): boolean {

@@ -78,6 +78,7 @@ export const RULES = [
     },
   },
   { name: 'item of responses', basis: 'stated', read: readStatedItem },
+  { name: 'missing or error', basis: 'guessed', read: (given) => isMissingOrError(given) && ERROR },
   {
     name: 'piece of another request',
     basis: 'learned',
@@ -156,6 +157,7 @@ export type RuleName = (typeof RULES)[number]['name'];
 
 /** Returns what a response means unless it is an error. */
 export function findResult(given: ResponseCase): Answer {
+  if (isMissingOrError(given)) return MISSING;
   // Words about a missing key must not keep a write from being judged as acknowledged.
   const asWrite = given.name !== 'read' && given.isSuccess ? toSuccess(given) : undefined;
   return toLikeAnswer(given) ?? asWrite ?? guessResult(given).result;
@@ -176,6 +178,10 @@ function hasStatus({ isSuccess, response }: ResponseCase, own: number): boolean 
 
 function mayBeMissing({ name, response }: ResponseCase): boolean {
   return response.status === NOT_FOUND && canMissKey(name);
+}
+
+function isMissingOrError({ name, learned, kind }: ResponseCase): boolean {
+  return name === 'read' && hasKind(learned?.missingOrErrors ?? [], kind);
 }
 
 function toSuccess({ operation, value }: ResponseCase): Answer | undefined {
