@@ -5,6 +5,7 @@ import { must } from '../../../base/lib/assert.ts';
 import { formatCount, joinWithAnd } from '../../../base/lib/words.ts';
 import type { RoundChoice } from '../../../sim/nemesis/plan/expand.ts';
 import type { Expectation } from '../../../sim/scenario/expectation.ts';
+import { findStated, isDefault } from '../../../sim/scenario/promises.ts';
 import { listOwnActs } from '../../explore/search/rounds/plan.ts';
 import { AIMED } from '../search/aim-faults.ts';
 import { findPromise, getReadChecker, listModels } from '../search/checks.ts';
@@ -26,7 +27,9 @@ export function formatAdvice(
     ...(keepsMajority && { majority: true }),
     ...(isQuiet && { busy: false }),
   };
-  const expectations = listExpectations(grading, choice).filter(({ isImplied }) => !isImplied);
+  const expectations = listExpectations(grading, choice).filter(
+    (one) => findStated(grading.scenario, one.checker) || !isDefault(grading.scenario, one),
+  );
   const expect =
     expectations.length === 0
       ? { 'acknowledged-writes': 'holds' }

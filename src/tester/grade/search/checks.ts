@@ -48,15 +48,8 @@ export function listChecks(scenario: Scenario, model: string): readonly Expectat
     (named.checker === 'convergence' && hasDenyingHosts && named.wanted === UNCHECKED);
   return [
     ...scenario.expectations.filter((named) => named.checker !== checker && isKept(named)),
-    expectModel(scenario, model),
+    { checker, wanted: model },
   ];
-}
-
-/** An implied promise stays implied, so that a graded run judges the same reads as any other. */
-export function expectModel(scenario: Scenario, wanted: string): Expectation {
-  const checker = getReadChecker(scenario);
-  const promise = listPromises(scenario).find((one) => one.checker === checker && one.wanted === wanted);
-  return promise ?? { checker, wanted };
 }
 
 /** Returns the expectations of a saved finding: the promises, and the check that has failed in the played run. */

@@ -5,7 +5,7 @@ import type { RoundChoice } from '../../../sim/nemesis/plan/expand.ts';
 import { type Expectation, UNCHECKED } from '../../../sim/scenario/expectation.ts';
 import type { RoundLimits } from '../../../sim/scenario/rounds/limits.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { expectModel, findPromise, getReadChecker, listModels } from './checks.ts';
+import { findPromise, getReadChecker, listModels } from './checks.ts';
 import type { Row } from './row.ts';
 import { OWN_ROUNDS, type Situation } from './situations.ts';
 
@@ -110,7 +110,7 @@ export function chooseExpectations(
   const others = scenario.expectations.filter(
     (named) => named.checker !== checker && named.wanted !== 'broken',
   );
-  if (wanted !== undefined) return [...others, expectModel(scenario, wanted)];
+  if (wanted !== undefined) return [...others, { checker, wanted }];
   return checker === 'register' ? [...others, { checker, wanted: UNCHECKED }] : others;
 }
 
