@@ -175,6 +175,11 @@ const REASONS = {
     ['changed no file', 'a repair or a compaction may find nothing to do'],
     ['JOIN', 'a cluster may refuse a change of members during a fault; its other members are checked'],
   ],
+  'runner/run/recovery/ledger.ts': [
+    ['reads: 0', 'the scenario asks for no reads; a fault without a later read leaves the run undecided'],
+    ['overtaken', 'the first attempt of the write is judged'],
+    ['line.checker', 'a line of `expect` allows it'],
+  ],
   'tester/services/hosting/restart-timer.ts': [
     ['restart', '`no-panic` judges the cause of the exit, and `recovery` the return'],
     ["'warned', text }", 'the adapter is no part of the store, and its open operations count as unknown'],

@@ -4,7 +4,7 @@ source: 'Redis documentation, Redis persistence, How durable is the append only 
 services:
   redis: { command: redis-server --appendonly yes --appendfsync always, port: 6379 }
 timeFrom: ready
-workload: { adapter: redis.js, clients: 2, keys: 8, operations: 160 }
+workload: { adapter: redis.js, clients: 2, keys: 8, once: 1/3, operations: 160 }
 faults:
   - { at: 400, crash: redis1, until: 500 }
 expect: { register: linearizable }

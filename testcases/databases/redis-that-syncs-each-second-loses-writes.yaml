@@ -5,7 +5,7 @@ seed: 1
 services:
   redis: { command: redis-server --appendonly yes --appendfsync everysec, port: 6379 }
 timeFrom: ready
-workload: { adapter: redis.js, clients: 2, keys: 8, operations: 160 }
+workload: { adapter: redis.js, clients: 2, keys: 8, once: 1/3, operations: 160 }
 faults:
   - { at: 400, crash: redis1, until: 500 }
 expect: { register: broken }

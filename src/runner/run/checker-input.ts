@@ -9,5 +9,4 @@ export interface CheckerInput {
   readonly clients: ClientHistory;
   /** `holds`, `broken`, or a checker-specific value such as a consistency model or a limit. */
   readonly wanted: string;
-  readonly isImplied?: true;
 }

@@ -8,7 +8,7 @@ import { HistoryBuilder } from '../../check/history/history-builder.ts';
 import type { Verb } from '../../check/history/verb.ts';
 import { getReadValue } from '../../check/trace/trace-index.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { DELETED_KEY, isDeletedKey, listWrites } from '../../sim/scenario/workload.ts';
+import { isDeletedKey, listWrites } from '../../sim/scenario/workload.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 
 /**
@@ -19,7 +19,7 @@ export type HistoryModel = 'register' | 'kv';
 
 const REGISTER_VERBS: readonly Operation['kind'][] = ['read', 'put', 'cas'];
 
-/** Returns `register` if the scenario only uses read, put and compare-and-set, and `kv` otherwise. */
+/** Returns `register` if the scenario only uses read, put, compare-and-set and the keys of `deletes`, and `kv` otherwise. */
 export function chooseHistoryModel({ workload, acts }: Scenario): HistoryModel {
   const usesRegisterVerbs = acts.every(
     (act) =>
@@ -54,8 +54,6 @@ const CHAR_CODE_A = 'a'.charCodeAt(0);
  * guarantees nothing, so it is recorded with an unknown result and flagged as `sloppy`.
  */
 export class ClientHistory {
-  /** False for a store whose followers refuse a read by calling its key missing. Such a read then tells nothing. */
-  trustsMissing = true;
   readonly #model: HistoryModel;
   readonly #builder = new HistoryBuilder();
   readonly #pendingCalls = new Map<number, PendingCall>();
@@ -96,7 +94,6 @@ export class ClientHistory {
   /** Returns a history of the same kind that is made of these events. */
   withOnly(events: readonly RareEvent[]): ClientHistory {
     const copy = new ClientHistory(this.#model);
-    copy.trustsMissing = this.trustsMissing;
     for (const event of events) copy.add(event);
     return copy;
   }
@@ -140,12 +137,12 @@ export class ClientHistory {
       case 'requested': {
         const { request, operation, client, tick } = event;
         if (this.#isFurtherAttempt(operation)) return undefined;
-        // The models of registers have no deletions, so only final reads judge these keys.
-        if (client !== undefined && DELETED_KEY.test(operation.key)) return undefined;
         const process = client === undefined ? `r${request}` : this.#formatProcess(client);
         this.#pendingCalls.set(request, { process, client, operation });
         const call = this.#createEvent('invoke', process, operation, tick);
         if (operation.kind === 'cas') return { value: [operation.expected, operation.value], ...call };
+        // A deletion gives a register its initial value.
+        if (operation.kind === 'delete' && this.#model === 'register') return { value: null, ...call };
         return 'value' in operation ? { value: operation.value, ...call } : call;
       }
       case 'replied':
@@ -174,10 +171,7 @@ export class ClientHistory {
     if (call === undefined) return undefined;
     this.#pendingCalls.delete(request);
     const { process, operation, client } = call;
-    const readValue =
-      operation.kind === 'read' && (this.trustsMissing || outcome.kind === 'ok')
-        ? getReadValue(outcome)
-        : undefined;
+    const readValue = operation.kind === 'read' ? getReadValue(outcome) : undefined;
     const isSloppy = outcome.kind === 'ok' && operation.kind !== 'read' && operation.sloppy === true;
     // In Jepsen, `info` means that the operation may still take effect, so its process can start no other.
     if (outcome.kind === 'unknown' || isSloppy) {
@@ -206,6 +200,7 @@ export class ClientHistory {
   #toVerb({ kind }: Operation): Verb {
     if (kind === 'read') return this.#model === 'register' ? 'read' : 'get';
     if (kind === 'put') return this.#model === 'register' ? 'write' : 'put';
+    if (kind === 'delete' && this.#model === 'register') return 'write';
     const expectedModel = kind === 'cas' ? 'register' : 'kv';
     assert(this.#model === expectedModel, 'an operation of the other family in a history:', kind);
     return kind;

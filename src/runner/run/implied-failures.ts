@@ -1,26 +1,26 @@
-/** The failure of a check that the scenario has only implied says how to turn that check off. */
+/** The failure of a default check says how to turn that check off. */
 
 import { UNCHECKED } from '../../sim/scenario/expectation.ts';
-import { findStated, formatExpect, listPromises } from '../../sim/scenario/promises.ts';
+import { findStated, formatExpect, isDefault, listPromises } from '../../sim/scenario/promises.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import type { ClientHistory } from './client-history.ts';
+import type { CheckerInput } from './checker-input.ts';
 import { findKeptModel } from './judge-register.ts';
 import type { JudgedRow } from './judged-row.ts';
 
 /** Adds the one line that allows all such failures to the first of them. */
 export function reportImpliedFailures(
   rows: readonly JudgedRow[],
-  scenario: Scenario,
-  clients: ClientHistory,
+  run: Omit<CheckerInput, 'wanted'>,
 ): readonly JudgedRow[] {
+  const { scenario } = run;
   const failed = listPromises(scenario).filter(
-    ({ checker, isImplied }) => isImplied && rows.some((row) => row.checker === checker && row.witness),
+    (one) => isDefault(scenario, one) && rows.some((row) => row.checker === one.checker && row.witness),
   );
   if (failed.length === 0) return rows;
   const hasLoss = rows.some(({ checker, witness }) => checker === 'acknowledged-writes' && witness);
   const allowing = failed.map(({ checker }) => ({
     checker,
-    wanted: (checker === 'register' && !hasLoss && findKeptModel(clients)) || UNCHECKED,
+    wanted: (checker === 'register' && !hasLoss && findKeptModel(run)) || UNCHECKED,
   }));
   // A read that misses a lost write is no second failure.
   const isConsequence = ({ checker, witness }: JudgedRow): boolean =>
@@ -35,7 +35,7 @@ export function reportImpliedFailures(
 
 /** For a sweep, which knows only the checkers that have failed. A single run also suggests a weaker model. */
 export function adviseOnImplied(scenario: Scenario, checkers: readonly string[]): readonly string[] {
-  const implied = listPromises(scenario).filter(({ isImplied }) => isImplied);
+  const implied = listPromises(scenario).filter((one) => isDefault(scenario, one));
   if (!implied.some(({ checker }) => checkers.includes(checker))) return [];
   // The reads that miss a lost write are not listed as a failure, but would be once the loss is allowed.
   const failed = checkers.includes('acknowledged-writes') ? [...checkers, 'register'] : checkers;

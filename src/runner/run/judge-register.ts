@@ -1,7 +1,7 @@
 /** The `register` checker: tests the client history of each key against a consistency model. */
 
 import { formatCount } from '../../base/lib/words.ts';
-import { type Key, requestId } from '../../base/model/ids.ts';
+import type { Key } from '../../base/model/ids.ts';
 import type { Level, Operation } from '../../base/model/operation.ts';
 import type { ConsistencyModel, SingleModel } from '../../check/consistency/check-model.ts';
 import { CONSISTENCY_MODELS, checkModel, SINGLE_MODELS } from '../../check/consistency/check-model.ts';
@@ -9,18 +9,18 @@ import { findConsistencyByKey } from '../../check/consistency/consistency-by-key
 import { outcomeCode } from '../../check/history/history.ts';
 import { isBlindWrite } from '../../check/history/verb.ts';
 import type { Budget } from '../../check/linearizable/round-robin.ts';
-import { listOperationAccesses } from '../../check/recovery/accesses.ts';
-import { disagree, readBack } from '../../check/recovery/read-back.ts';
 import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
 import type { HistoryWitness, Verdict } from '../../check/verdict.ts';
 import { broken, mergeVerdicts, undecided, vacuous } from '../../check/verdict.ts';
-import { allowsLoss } from '../../sim/scenario/promises.ts';
+import { isDefault } from '../../sim/scenario/promises.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { FIRST_PROBE_ID } from '../../sim/scenario/workload.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { allowExpiry, hasTtl, hasWrongClocks, isExpiry } from './allow-expiry.ts';
 import type { CheckerInput } from './checker-input.ts';
 import type { ClientHistory } from './client-history.ts';
+import { adaptToModel, asWrittenOnce } from './model-history.ts';
+import { selectRegisterHistory } from './recovery/ledger.ts';
 
 /**
  * The models that each consistency level guarantees for a key, as long as membership is stable and a majority
@@ -57,7 +57,7 @@ export function checkRegister(
   run: RegisterInput,
   eventsWithPages: Iterable<readonly RareEvent[]>,
 ): Judgement {
-  if (run.isImplied && run.wanted === 'promised' && run.isPromiseVoid)
+  if (isOfDefault(run) && run.wanted === 'promised' && run.isPromiseVoid)
     return { verdict: vacuous(VOID_PROMISE), seen: VOID_PROMISE };
   const judgement = checkHistory(run);
   // `convergent` judges only the final reads.
@@ -75,36 +75,21 @@ export function checkRegister(
   return judgement.verdict.kind === 'undecided' ? judgement : (doubt ?? judgement);
 }
 
+function isOfDefault({ scenario, wanted }: CheckerInput): boolean {
+  return isDefault(scenario, { checker: 'register', wanted });
+}
+
 function checkHistory(run: RegisterInput): Judgement {
   if (run.wanted === 'promised') return checkByLevels(run);
-  if (run.isImplied) return checkModels(run, withoutUnsettledReads(run), ['linearizable']);
   const models = parseModels(run.wanted);
   if (models === undefined) return { verdict: undecided(`no model is called ${run.wanted}`), seen: '' };
+  const clients = selectRegisterHistory(run);
   // `convergent` takes the last read of each client for final, but those of bursts and probes are never repeated.
   const history =
     run.wanted === 'convergent'
-      ? run.clients.filter(({ kind }, request) => kind !== 'read' || request < FIRST_PROBE_ID)
-      : run.clients;
+      ? clients.filter(({ kind }, request) => kind !== 'read' || request < FIRST_PROBE_ID)
+      : clients;
   return checkModels(run, history, models);
-}
-
-/**
- * The final reads ask every host on purpose, also one that still lags. Only those on which the hosts have settled count
- * here, and other checkers report a loss or a disagreement.
- */
-function withoutUnsettledReads({ clients, trace, scenario }: CheckerInput): ClientHistory {
-  const start = trace.recoveryBegan?.position;
-  if (start === undefined) return clients;
-  const keys = allowsLoss(scenario) ? [] : readBack(listOperationAccesses(trace), trace);
-  const settled = new Set(
-    keys
-      .filter(({ latestReads, lost }) => lost.length === 0 && !disagree(latestReads))
-      .flatMap(({ latestReads }) => latestReads.map(({ call }) => call.position)),
-  );
-  return clients.filter(({ kind }, request) => {
-    const position = trace.requests.get(requestId(request))?.requested[0]?.position ?? 0;
-    return kind !== 'read' || position < start || settled.has(position);
-  });
 }
 
 /** Checks each key against the guarantee of the weakest consistency level that was used on it. */
@@ -121,7 +106,7 @@ function checkByLevels(run: RegisterInput): Judgement {
     if (historyOfLevel.operations().length === 0) return [];
     const { verdict, seen } = checkModels(run, historyOfLevel, GUARANTEES[level]);
     // The models of `quorum` cannot judge every workload, which is no fault of a scenario that has not named them.
-    const isExcused = run.isImplied && level === 'quorum' && verdict.kind === 'undecided';
+    const isExcused = isOfDefault(run) && level === 'quorum' && verdict.kind === 'undecided';
     return [{ verdict: isExcused ? vacuous(verdict.reason) : verdict, seen }];
   });
   const keys = new Set(clients.operations().map(({ key }) => key));
@@ -173,7 +158,9 @@ function checkModels(
       verdict: undecided('levels guarantee nothing once members are removed, and some were'),
       seen: operations,
     };
-  const strongest = clientHistory.operations().some(hasTtl) ? undefined : formatStrongestModel(clientHistory);
+  const strongest = clientHistory.operations().some(hasTtl)
+    ? undefined
+    : formatStrongestModel(clientHistory, scenario);
   return { verdict, seen: `${operations}, ${strongest ?? `not ${models.join(' and ')}`}` };
 }
 
@@ -184,8 +171,8 @@ function checkAllowingExpiry(
   scenario: Scenario,
 ): Verdict<TraceWitness> {
   const check = (clients: ClientHistory): Verdict<TraceWitness> => {
-    const options = { budget: RUN_BUDGET, sessions: clients.buildClientSessions() };
-    return toTraceVerdict(checkModel(clients.history(), model, options), clients, model);
+    const { history, sessions, source } = adaptToModel(clients, model, scenario);
+    return toTraceVerdict(checkModel(history, model, { budget: RUN_BUDGET, sessions }), source, model);
   };
   const strict = check(clientHistory);
   if (strict.kind !== 'broken' || !clientHistory.operations().some(hasTtl)) return strict;
@@ -243,9 +230,10 @@ function getEffectiveLevel({ kind, level }: Operation, defaultLevel: Level): Lev
 }
 
 /** Returns the strongest model below `linearizable` with which this run would pass, if the scenario named it. */
-export function findKeptModel(clientHistory: ClientHistory): ConsistencyModel | undefined {
-  const options = { budget: STRONGEST_MODEL_BUDGET, sessions: clientHistory.buildClientSessions() };
-  const history = clientHistory.history();
+export function findKeptModel(run: Omit<CheckerInput, 'wanted'>): ConsistencyModel | undefined {
+  const clients = selectRegisterHistory({ ...run, wanted: 'holds' });
+  const { history, sessions } = asWrittenOnce(clients, run.scenario);
+  const options = { budget: STRONGEST_MODEL_BUDGET, sessions };
   // `convergent` is left out: the checker `convergence` says more.
   return CONSISTENCY_MODELS.slice(1, -1).find((name) =>
     parseModels(name)?.every((model) => checkModel(history, model, options).kind === 'holds'),
@@ -253,8 +241,9 @@ export function findKeptModel(clientHistory: ClientHistory): ConsistencyModel | 
 }
 
 /** Names the strongest model that every key satisfies. The weaker models cannot judge a key whose values repeat. */
-function formatStrongestModel(clientHistory: ClientHistory): string | undefined {
-  const keyResults = findConsistencyByKey(clientHistory.history(), { budget: STRONGEST_MODEL_BUDGET });
+function formatStrongestModel(clientHistory: ClientHistory, scenario: Scenario): string | undefined {
+  const { history } = asWrittenOnce(clientHistory, scenario);
+  const keyResults = findConsistencyByKey(history, { budget: STRONGEST_MODEL_BUDGET });
   const model = CONSISTENCY_MODELS.find((name) =>
     keyResults.every((key) => key?.satisfied.includes(name) ?? true),
   );

@@ -1,5 +1,6 @@
 /** Chooses the checkers of a finished run: those that its scenario promises, and those that its events call for. */
 
+import { isRead, listOperationAccesses } from '../../check/recovery/accesses.ts';
 import type { TraceIndex } from '../../check/trace/trace-index.ts';
 import {
   type CheckerName,
@@ -9,7 +10,7 @@ import {
   REQUIRED_STORE_CHECKERS,
   UNCHECKED,
 } from '../../sim/scenario/expectation.ts';
-import { listPromises } from '../../sim/scenario/promises.ts';
+import { findStated, isDefault, listPromises } from '../../sim/scenario/promises.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { runsBuiltInStore } from '../../sim/scenario/scenario.ts';
 import { findAtomicWorkload } from '../../sim/scenario/workload.ts';
@@ -24,13 +25,9 @@ const CHECKERS_WITHOUT_VALUES: readonly CheckerName[] = ['workload', 'no-panic',
 
 /** Returns the scenario's promises, followed by the required checkers that it does not name. */
 export function listExpectations(scenario: Scenario, trace: TraceIndex): readonly Expectation[] {
-  // `end`, or a fault that never ends, rules out the final reads. The reads of the load are then the only evidence.
-  const hasEvidence = (checker: CheckerName): boolean =>
-    trace.recoveryEnded !== undefined || (checker === 'register' && scenario.workload?.reads.numerator !== 0);
-  const applies = (checker: CheckerName): boolean =>
-    runsBuiltInStore(scenario) ? trace.requests.size > 0 : hasEvidence(checker);
   const expectations = listPromises(scenario).filter(
-    ({ checker, isImplied }) => !isImplied || applies(checker),
+    (one) =>
+      !isDefault(scenario, one) || findStated(scenario, one.checker) || hasEvidence(one, scenario, trace),
   );
   const checked = expectations.filter(({ wanted }) => wanted !== UNCHECKED);
   const hasIdleWorkload =
@@ -46,12 +43,20 @@ export function listExpectations(scenario: Scenario, trace: TraceIndex): readonl
     ...(hasIdleWorkload ? ['workload' as const] : []),
   ].filter((checker) => !expectations.some((named) => named.checker === checker));
   // A panic or a failed assertion says more than the stale read that follows it, and so is explained first.
-  const last = checked.filter(({ checker, isImplied }) => isImplied && checker === 'register');
+  const last = checked.filter((one) => one.checker === 'register' && isDefault(scenario, one));
   return [
     ...checked.filter((one) => !last.includes(one)),
     ...unnamedCheckers.map((checker) => ({ checker, wanted: 'holds' })),
     ...last,
   ].filter(({ checker }) => obstacle === undefined || CHECKERS_WITHOUT_VALUES.includes(checker));
+}
+
+/** `end`, or a fault that never ends, rules out the final reads. The other operations are then the only evidence. */
+function hasEvidence({ checker }: Expectation, scenario: Scenario, trace: TraceIndex): boolean {
+  if (runsBuiltInStore(scenario)) return trace.requests.size > 0;
+  if (trace.recoveryEnded !== undefined) return true;
+  const hasRead = listOperationAccesses(trace).some(isRead);
+  return checker === 'register' && (scenario.workload?.reads.numerator !== 0 || hasRead);
 }
 
 /** Returns the checkers that must hold whether or not the scenario names them. */

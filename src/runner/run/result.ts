@@ -6,6 +6,7 @@ import type { RareEvent } from '../../sim/trace/event.ts';
 import { formatFactWarnings } from './format-facts.ts';
 import type { JudgedRow } from './judge.ts';
 import type { Coverage } from './recovery/coverage.ts';
+import type { Ledger } from './recovery/ledger.ts';
 import type { MessageCounts, RunFacts } from './simulate.ts';
 import type { Variation } from './variation.ts';
 import type { Verdict } from './verdict.ts';
@@ -70,6 +71,7 @@ export interface ScenarioResult extends CommonResult {
   readonly calls?: CallMeasures | undefined;
   /** Undefined unless the scenario has rounds, or a time for recovery. */
   readonly tested?: Coverage | undefined;
+  readonly ledger?: Ledger | undefined;
   readonly caveats?: readonly Caveat[] | undefined;
   /** Undefined unless the scenario is graded. */
   readonly points: PointsTable | undefined;
@@ -123,6 +125,7 @@ export function formatScenarioJson(
       // lost.
       messages: { sent: messages.sent, received: messages.received },
       operations: requestCounts,
+      ledger: result.ledger,
       ...(calls === undefined ? {} : { calls: { ...calls, latency: Object.fromEntries(calls.latency) } }),
     },
     ...getDiagnosticFields(result),

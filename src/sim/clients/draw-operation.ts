@@ -19,7 +19,7 @@ const ONCE_DRAW = 7;
 /** The first of `RANDOM_VALUE_LENGTH` purposes. */
 const VALUE_DRAW = 8;
 
-/** With `deletes`, a client writes a key once in so many turns, and deletes it some turns later. */
+/** With `deletes`, a client writes a key once in so many turns, deletes it some turns later, and then reads it. */
 const DELETE_PERIOD = 10;
 const DELETE_DELAY = 3;
 
@@ -114,6 +114,8 @@ export function drawOperation(
   if (phase === 0)
     return { kind: 'put', key: toDeletedKey(turn), value: drawValue(plan, stream, client, turn, 0) };
   if (phase === DELETE_DELAY && turn > phase) return { kind: 'delete', key: toDeletedKey(turn - phase) };
+  if (phase === DELETE_DELAY + 1 && turn > phase && plan.reads.numerator > 0)
+    return { kind: 'read', key: toDeletedKey(turn - phase) };
   const drawFor = (purpose: number) => draw(stream, client, turn, purpose, 0);
   const keyIndex = (chooseKey({ plan, client, turn, drawFor }) + batchIndex) % plan.keys;
   const isRead = drawFor(READ_DRAW) < threshold(plan.reads);

@@ -9,11 +9,6 @@ export interface Expectation {
    * `availability` a minimum fraction, and for `staleness` a bound such as `at most 100 ticks`.
    */
   readonly wanted: string;
-  /**
-   * Set if only a workload on services implies it. Such a `register` leaves out the final reads, and beside those
-   * such a check may have nothing to judge. No file has it.
-   */
-  readonly isImplied?: true;
 }
 
 /** All checkers by their names in scenario files, with what each verifies, for help and docs. */

@@ -27,31 +27,43 @@ export function findStated({ expectations }: Scenario, checker: string): Expecta
   return expectations.find((named) => named.checker === checker);
 }
 
-/** Returns the checks that apply unless `expect` names them. */
-function listImplied(scenario: Scenario): readonly Expectation[] {
+/** Returns the checks of a workload that apply unless `expect` names them. Rounds and `recovery` have their own. */
+function listDefaults(scenario: Scenario): readonly Expectation[] {
   const { workload, recoveryTicks } = scenario;
-  const toPromise = (checker: CheckerName): Expectation => ({ checker, wanted: 'holds' });
-  const ofRecovery = recoveryTicks === undefined ? [] : RECOVERY_CHECKERS.map(toPromise);
   if (runsBuiltInStore(scenario) && !allowsLoss(scenario) && !isAtomicKind(workload?.kind))
-    return [...ofRecovery, { checker: 'register', wanted: 'promised', isImplied: true }];
-  if (workload?.target === undefined || expectsLoss(scenario)) return ofRecovery;
-  const implied: Expectation[] = [...ofRecovery];
-  // A stated `linearizable` judges the final reads itself.
-  const isJudged = ['holds', 'linearizable'].includes(findStated(scenario, 'register')?.wanted ?? '');
-  if (recoveryTicks === undefined && workload.finalReads && !isJudged)
-    for (const checker of ['acknowledged-writes', 'convergence'] as const)
-      implied.push({ checker, wanted: 'holds', isImplied: true });
-  if (!isAtomicKind(workload.kind))
-    implied.push({ checker: 'register', wanted: 'linearizable', isImplied: true });
-  return implied;
+    return [{ checker: 'register', wanted: 'promised' }];
+  if (workload?.target === undefined || expectsLoss(scenario)) return [];
+  const defaults: Expectation[] = [];
+  if (recoveryTicks === undefined && workload.finalReads)
+    defaults.push(toPromise('acknowledged-writes'), toPromise('convergence'));
+  if (!isAtomicKind(workload.kind)) defaults.push({ checker: 'register', wanted: 'linearizable' });
+  return defaults;
+}
+
+function toPromise(checker: CheckerName): Expectation {
+  return { checker, wanted: 'holds' };
 }
 
 /**
- * Returns the stated and the implied expectations, including the unchecked ones. Those of the final reads come first,
+ * Whether a check is what the scenario gets without `expect`. For the built-in store, a stated `promised` is more: it
+ * applies under faults that void the promise too.
+ */
+export function isDefault(scenario: Scenario, { checker, wanted }: Expectation): boolean {
+  if (runsBuiltInStore(scenario) && findStated(scenario, checker)) return false;
+  return listDefaults(scenario).some(
+    (one) => one.checker === checker && [one.wanted, 'holds'].includes(wanted),
+  );
+}
+
+/**
+ * Returns the stated and the default expectations, including the unchecked ones. Those of the final reads come first,
  * and so are explained first: a lost write is the cause of the stale reads that follow it.
  */
 export function listPromises(scenario: Scenario): readonly Expectation[] {
-  const implied = listImplied(scenario).map((one) => findStated(scenario, one.checker) ?? one);
+  const ofRecovery = scenario.recoveryTicks === undefined ? [] : RECOVERY_CHECKERS.map(toPromise);
+  const implied = [...ofRecovery, ...listDefaults(scenario)].map(
+    (one) => findStated(scenario, one.checker) ?? one,
+  );
   const leading = implied.filter(({ checker }) => RECOVERY_CHECKERS.includes(checker));
   return [...new Set([...leading, ...scenario.expectations, ...implied])];
 }
@@ -75,8 +87,12 @@ export function allowsLoss(scenario: Scenario): boolean {
   );
 }
 
-function expectsLoss({ expectations }: Scenario): boolean {
-  return expectations.some(({ checker, wanted }) => wanted === 'broken' && FAILED_BY_LOSS.includes(checker));
+function expectsLoss(scenario: Scenario): boolean {
+  return findExpectedLoss(scenario) !== undefined;
+}
+
+export function findExpectedLoss({ expectations }: Scenario): Expectation | undefined {
+  return expectations.find(({ checker, wanted }) => wanted === 'broken' && FAILED_BY_LOSS.includes(checker));
 }
 
 /** Formats the line of a scenario that has these expectations. */

@@ -132,7 +132,7 @@ export function extendLoad(plan: WorkloadPlan, tick: number): WorkloadPlan {
 
 export const DELETED_KEY = /^k\d+d$/;
 
-/** Such a key is written once and deleted once. Only the final reads judge it, and so it hides no lost write. */
+/** Such a key is written once and deleted once, so that a deletion hides no lost write of another key. */
 export function isDeletedKey(plan: WorkloadPlan | undefined, key: string): boolean {
   return plan?.deletes === true && DELETED_KEY.test(key);
 }

@@ -50,7 +50,7 @@ import { AdapterWatches } from './workload/adapter-watches.ts';
 import { completeReply, type Reply, TIMED_OUT } from './workload/replies.ts';
 import type { Start } from './workload/sender.ts';
 import { toCallStart, WorkloadSender } from './workload/sender.ts';
-import { describeUntested, ReadsAfterFaults } from './workload/untested.ts';
+import { describeUntested, keepsOldValues, ReadsAfterFaults } from './workload/untested.ts';
 
 export type HostService = 'serves' | 'refuses' | 'silent';
 
@@ -102,7 +102,7 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
     if (this.#plan.connections === 'kept') this.#keepsSince = 0;
     recorder.listen((event) => {
       if (event.kind === 'host-crashed') this.members.add(event);
-      if (scenario.recoveryTicks === undefined) this.#reads.add(event);
+      if (!keepsOldValues(scenario)) this.#reads.add(event);
       // An older connection may be dead, or may hide that its host accepts no new ones.
       if (event.kind === 'recovery-began' && this.#keepsSince !== undefined) this.#keepsSince = event.tick;
     });
@@ -292,6 +292,7 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
   #toStart(operation: Operation, onResend?: () => void): Start<Reply> {
     const [plan, written] = [this.#plan, this.#written];
     written.add(operation.key, writtenValue(operation));
+    if (operation.kind === 'delete') written.deletedKeys.add(operation.key);
     const deadline = this.now + plan.timeoutTicks;
     return (transport, route, reply) =>
       transport.send(
@@ -381,9 +382,10 @@ export class WorkloadRequests extends RequestQueue implements AtomicClientsWorld
   /** Call this when the run is over. Records what the workload has left untested. */
   end(): void {
     const host = this.#ownHosts.map((number) => this.#world.host(number)).find(({ state }) => state === 'up');
-    if (host === undefined || this.#scenario.recoveryTicks !== undefined) return;
+    if (host === undefined) return;
     const note = describeUntested(this.#scenario, {
-      isUnread: this.#reads.isUnread && this.finalReads?.hasBegun !== true,
+      unreadTick: this.#reads.unreadTick,
+      hasFinalReads: this.finalReads?.hasBegun === true,
       unsentCount: this.clients?.countUnsent() ?? 0,
       hasListener: this.listRunningHosts().length > 0,
     });

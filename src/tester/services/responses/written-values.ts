@@ -8,6 +8,7 @@ const RANDOM_VALUE = new RegExp(`^[a-z]{${RANDOM_VALUE_LENGTH}}$`);
 /** The values that a run has sent, without their padding. They tell a value from a message in its place. */
 export class WrittenValues {
   readonly #all = new Set<string>();
+  readonly deletedKeys = new Set<string>();
   readonly #keys = new Set<string>();
   readonly #randomByKey = new Map<string, Set<string>>();
 

@@ -18,5 +18,6 @@ faults:
   # raft1 wins term 4.
   - { at: 2200, kill: raft2 }
   - { at: 2600, operation: { read: x, by: raft1 } }
+  - { at: 2600, operation: { read: k0, by: raft1 } }
 end: 2700
 expect: { register: linearizable }

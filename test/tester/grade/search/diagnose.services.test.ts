@@ -10,7 +10,7 @@ import { formatStoreScenario, LOG_STORE } from './stores.ts';
 test("a diagnosis quotes the store's own error, and the error between its hosts", async (t) => {
   const hook = `if (key === '/copy') { console.log("KeyError: 'peer'"); return send(404, 'no route'); }
     if (isWrite) { values.set(key, body); await fetch('http://db2/copy'); return send(200); }`;
-  const { build } = loadCluster(t, formatHooked({ rest: 'expect: { register: linearizable }' }), {
+  const { build } = loadCluster(t, formatHooked({ workload: 'once: 0, keys: 2' }), {
     'store.js': formatStore(hook),
   });
   const { failures } = await runInMacrotask(() => runGraded(build(1)));
@@ -172,7 +172,8 @@ test('a write that stays in a file leads to the read that misses it, and blames 
 test('a read that misses what a power failure has dropped belongs to that loss', async (t) => {
   const rest = `timeFrom: ready\nheal: 600\nexpect: { register: linearizable, acknowledged-writes: broken }
 faults: [{ at: 400, crash: db1, unsynced: lost, until: 410 }]`;
-  const { failures } = await runMeasured(t, formatStoreScenario({ rest }), { 'store.js': LOG_STORE });
+  const text = formatStoreScenario({ rest }).replace('once: 1', 'once: 1/2');
+  const { failures } = await runMeasured(t, text, { 'store.js': LOG_STORE });
   t.like(diagnose(failures.find(({ checker }) => checker === 'register')), {
     id: 'register',
     belongsTo: 'unsynced',

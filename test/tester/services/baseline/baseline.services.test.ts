@@ -261,9 +261,10 @@ test('a secret in a learned response is not saved, and the response is still rec
   t.notRegex(formatScenario(scenario), /verysecret/);
 });
 
-test('a store whose writes show late at all hosts gets the whole time for recovery', async (t) => {
+test('a store whose writes show late at all hosts gets the whole time for recovery, if it may serve stale reads', async (t) => {
   const hook = 'if (isWrite) return setTimeout(() => values.set(key, body), 1200), send(200)';
-  t.is((await runHooked(t, hook, { hosts: 1 })).unmet, '');
+  t.is((await runHooked(t, hook, { hosts: 1, rest: 'expect: { register: unchecked }' })).unmet, '');
+  t.regex((await runHooked(t, hook, { hosts: 1 })).unmet, /^register broken/);
 });
 
 test('a host that comes back with an empty disk is the same host for its clients', async (t) => {

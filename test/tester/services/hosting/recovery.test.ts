@@ -206,13 +206,19 @@ test('the failover time is measured once, and travels with the testcase', (t) =>
 });
 
 test('without rounds, final reads find a loss after the last operation', async (t) => {
-  t.regex((await runCluster(t, withoutRecovery(NO_SYNC, POWER_FAILURE))).unmet, /^register broken[^\n]*$/);
+  t.regex(
+    (await runCluster(t, withoutRecovery(NO_SYNC, POWER_FAILURE))).unmet,
+    /^acknowledged-writes broken[^\n]*$/,
+  );
   t.is((await runCluster(t, withoutRecovery('', POWER_FAILURE))).unmet, '');
 });
 
 test('without rounds, final reads that all fail make a pass undecided', async (t) => {
   const { unmet } = await runCluster(t, withoutRecovery('REFUSES: reads', POWER_FAILURE));
-  t.regex(unmet, /^workload undecided: no final read succeeded.*bucket not found$/);
+  t.regex(
+    unmet,
+    /^acknowledged-writes undecided.*\nworkload undecided: no final read succeeded.*bucket not found$/s,
+  );
 });
 
 test('an end that leaves no read after the last fault makes the run undecided', async (t) => {
@@ -222,7 +228,7 @@ test('an end that leaves no read after the last fault makes the run undecided', 
     CLUSTER_FILES,
   );
   t.is(met, 'undecided');
-  t.regex(log.join('\n'), /no read succeeded after the last fault.*remove end/);
+  t.regex(log.join('\n'), /no read after the fault at \d+ ms returned.*remove end/);
 });
 
 test('reads that are not checked are no substitute for the final reads', async (t) => {
@@ -237,7 +243,7 @@ test('a restart after the last read is a fault that nothing has tested', async (
   const text = withoutRecovery('', 'faults: [{ at: 4900, restart: db1 }]\nend: 5000');
   const { met, log } = await runProject(t, text, CLUSTER_FILES);
   t.is(met, 'undecided');
-  t.regex(log.join('\n'), /no read succeeded after the last fault/);
+  t.regex(log.join('\n'), /no read after the fault at \d+ ms returned/);
 });
 
 test('a disk fault ends on a host that is down', async (t) => {

@@ -166,7 +166,7 @@ for (const kind of ['registers', 'cas', 'crud', 'counters'])
       FILES,
     );
     t.is(met, 'yes');
-    t.regex(seen, kind === 'counters' ? /^63 operations, linearizable/ : /^64 operations, linearizable/);
+    t.regex(seen, kind === 'counters' ? /; 63 operations, linearizable$/ : /; 64 operations, linearizable$/);
     t.true(log.includes('workload1 prints store1 2 x'));
   });
 

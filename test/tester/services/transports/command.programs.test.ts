@@ -33,7 +33,7 @@ testWith(
     const client = `${CLIENT.replace('|| break', '|| { [[ $1$attempt == SET1 ]] || break; read -t 0.25; }')}`;
     const text = formatScenario(`keys: 1, timeout: 2000, clients: 6, ${COMMANDS}`).replace(
       'once: 1/2',
-      'once: 0',
+      'once: 1/4',
     );
     const { unmet, judged } = await runCluster(t, text, { ...FILES, 'cli.sh': client });
     t.is(unmet, '');

@@ -85,7 +85,7 @@ test('a response that the baseline has not seen leaves the run undecided, until 
 test('an unfamiliar response in the load of the baseline prevents a pass', async (t) => {
   const serve = PLAIN.replace("'NONE'", "(key.length === 2 ? 'junk' : 'NONE')");
   const { baseline } = (await run(t, `tcp: { ${REQUESTS} }`, serve)).scenario;
-  t.regex(baseline.reasons.join(), /in the baseline, register is undecided: .* gets junk/);
+  t.regex(baseline.reasons.join(), /in the baseline, no-fabricated-value is undecided: .* gets junk/);
   t.like(baseline.guesses, [{ subject: 'to: read, body: "junk"' }]);
 });
 
@@ -117,7 +117,7 @@ test('a run is undecided if only a mixture of readings passes', async (t) => {
 test('an empty value fails a run even if its key is overwritten later', async (t) => {
   const serve = `onLine((verb, key, value) => say((verb === 'SET' ? set(key, value) ?? 'OK' : !values.has(key) ? 'NONE' :
     'VALUE ' + (isRestarted && (values.reads = (values.reads ?? 0) + 1) < 3 ? '' : values.get(key))) + '\\n'))`;
-  t.regex((await run(t, `tcp: { ${REQUESTS} }`, serve)).unmet, /^register broken/);
+  t.regex((await run(t, `tcp: { ${REQUESTS} }`, serve)).unmet, /^register broken/m);
 });
 
 test('a number that has changed for good is no guess, unless it has become zero', async (t) => {
