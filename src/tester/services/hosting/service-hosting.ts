@@ -31,7 +31,7 @@ import { WorkloadRequests } from './workload-requests.ts';
 
 /**
  * Many programs seed their random numbers from the clock. Peers that start in the same nanosecond would then draw equal
- * election timeouts, and split their votes for ever. Scenarios without a baseline keep the runs that were saved of them.
+ * election timeouts, and split their votes for ever.
  */
 const START_SPACING_NS = 1009;
 
@@ -214,7 +214,7 @@ export class ServiceHosting implements Hosting<KernelNode>, WatchedHosting {
       getNodeId: (otherHost) => world.host(otherHost).nodeId,
       shared: this.#shared,
       hasSharedSetUp: hasSharedSetUp(this.#scenario),
-      startOffsetNs: this.#scenario.baseline?.norm === undefined ? 0 : (host.number % 256) * START_SPACING_NS,
+      startOffsetNs: (host.number % 256) * START_SPACING_NS,
       hasBaseline: this.#scenario.baseline?.norm !== undefined,
       createFilter: this.#code.createFilter,
       exitsWhenIdle: this.startup !== undefined,

@@ -48,15 +48,13 @@ testWith(
 
 testWith(
   ['date'],
-  'peers that start together read different clocks, so that their random seeds differ',
+  'peers that start or restart together read different clocks, so that their random seeds differ',
   async (t) => {
-    const text = `services: { db: { command: "sh -c 'date +%s%N; sleep 9'", hosts: 2 } }
-workload: { operations: 1, start: 0 }
-heal: 10
-recovery: 1
-baseline: { answering: 2, reading: 2, writing: 2 }`;
+    const text = `services: { db: { command: "sh -c 'date +%s%N; sleep 9'", hosts: 6 } }
+faults: [{ at: 100, crash: all, until: 200 }]
+end: 300`;
     const { log } = await runProject(t, text, {});
-    t.is(new Set(log.flatMap((line) => /prints (\d+)$/.exec(line)?.[1] ?? [])).size, 2);
+    t.is(new Set(log.flatMap((line) => /prints (\d+)$/.exec(line)?.[1] ?? [])).size, 12);
   },
 );
 
