@@ -25,18 +25,23 @@ function judge(panics, harms = [], down = [], checksRecovery = true) {
 const passes = (...values) => judge(...values).verdict.kind === 'holds';
 const EXCUSES = {
   'disk-error':
-    'EIO, ENOSPC, No space left, disk full, disk is full, Input/output error, I/O error, cannot write to disk, fsync timed out, disk stall, sync took too long',
+    'EIO, ENOSPC, No space left, disk full, disk is full, Input/output error, I/O error, cannot write to disk',
+  'disk-stall':
+    'disk full, disk is full, cannot write to disk, fsync timeout, fdatasync hangs, stalled disk, WAL sync exceeded 800 ms, Watchdog',
   'damaged-data':
     'corrupt, checksum, CRC, damaged, truncated, torn, data loss, already been bootstrapped, bad magic',
   'torn-write': 'checksum, CRC, torn',
   'wrong-clock': 'clock, time went back, time moved back, time has gone back',
 };
 const BUGS =
-  'runtime error: x, nil pointer, NullPointerException, NoneType, NilClass, `None` value, TypeError, ReferenceError, IndexError, Cannot read properties, Cannot set property, is not a function, is not defined, out of bounds, SIGSEGV';
+  'runtime error: x, nil pointer, NullPointerException, NoneType, NilClass, `None` value, TypeError, ReferenceError, IndexError, Cannot read properties, Cannot set property, is not a function, is not defined, out of bounds, negative WaitGroup counter, unlock of unlocked mutex, SIGSEGV';
 
 for (const [harm, own] of Object.entries(EXCUSES))
   test(`the harm ${harm} excuses exactly the messages that name it`, (t) => {
-    for (const text of [...Object.values(EXCUSES), 'fatal error, assertion failed, timed out']
+    for (const text of [
+      ...Object.values(EXCUSES),
+      'fatal error, assertion failed, timed out, async task failed',
+    ]
       .join(', ')
       .split(', '))
       t.is(passes([panic(text)], [harm]), own.split(', ').includes(text), text);

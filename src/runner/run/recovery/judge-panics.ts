@@ -15,6 +15,8 @@ import { listAccesses } from './judge-recovery.ts';
 
 /** A server may take this long to notice the effect of a fault and to shut down. */
 const REACTION_TICKS = 5000;
+/** The faults of a disk that make a program wait. */
+const STALLS: ReadonlySet<string> = new Set(['stall', 'slow', 'spikes']);
 
 export function judgePanics(trace: TraceIndex, scenario: Scenario): Judgement {
   let listHarms: ((panic: Panic) => readonly Harm[]) | undefined;
@@ -45,8 +47,11 @@ function createHarmLister(trace: TraceIndex, scenario: Scenario): (panic: Panic)
       (act.kind === 'set-disk' && act.disk.kind === 'rot'),
   );
   const effects = periods.flatMap(
-    ({ kind, host, from: { tick: from }, to: { tick: to = Infinity } = {} }): readonly Effect[] => {
-      if (kind === 'disk') return [{ harm: 'disk-error', host, from, to }];
+    ({ kind, cause, host, from: { tick: from }, to: { tick: to = Infinity } = {} }): readonly Effect[] => {
+      if (kind === 'disk') {
+        const error: Effect = { harm: 'disk-error', host, from, to };
+        return STALLS.has(cause.fault) ? [error, { ...error, harm: 'disk-stall' }] : [error];
+      }
       // A repaired clock that is ahead runs at half speed until it is right, and its timestamps stay in the data.
       if (kind === 'clock')
         return [{ harm: 'wrong-clock', from, to: to + 2 * getMaxSkew(scenario, to - from) }];

@@ -42,6 +42,7 @@ test('equal messages at two lines are two failures, whose keys do not have the w
 for (const [fault, message, lateTick] of [
   [SKEW, 'the clock is wrong', 9000],
   ['{ at: 100, disk: { host: db2, full: true }, until: 400 }', 'ENOSPC', 5000],
+  ['{ at: 100, disk: { host: db2, stall: true }, until: 400 }', 'fsync timeout', 5000],
   [
     '{ at: 100, disk: { host: db2, full: true }, until: 110 }, { at: 110, pause: db2, until: 490 }',
     'EIO',
