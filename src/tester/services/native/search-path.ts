@@ -5,8 +5,8 @@
  * path that they were started with.
  */
 
-import { mkdtempSync, writeFileSync } from 'node:fs';
-import { delimiter, isAbsolute, join } from 'node:path';
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { basename, delimiter, isAbsolute, join } from 'node:path';
 import { quoteWord } from '../../../systems/process/command-words.ts';
 import {
   isExecutable,
@@ -34,7 +34,7 @@ export function createSearchPath(words: readonly string[], project: Project): Se
   const userFolders = listSearchFolders();
   const systemFolders = listSystemFolders();
   const names = listPossiblePaths(words).filter((word) => !word.includes('/'));
-  const named = new Set(names.map((name) => findFolder(name, userFolders)));
+  const named = new Set(names.map((name) => listHolders(name, userFolders)[0]));
   const keptFolders = userFolders.filter(
     (folder) => !isAbsolute(folder) || (named.has(folder) && !systemFolders.includes(folder)),
   );
@@ -42,19 +42,43 @@ export function createSearchPath(words: readonly string[], project: Project): Se
   const scriptsFolder = mkdtempSync(join(getLauncher().folder, 'bin'));
   const usedFolders = new Set(keptFolders);
   const found = mapNames(folders);
+
+  /**
+   * Writes a script that starts the first of the programs called `name`. A shim may look for the next one in PATH, where
+   * it would find that script. So its PATH begins with a subfolder whose script leads to the next one.
+   */
+  function writeScript(subfolder: string, name: string, [folder, ...later]: readonly string[]): void {
+    const lines = ['#!/bin/sh'];
+    if (folder === undefined) lines.push(`echo ${quoteWord(`${name}: not found`)} >&2`, 'exit 127');
+    else {
+      if (holdsShims(folder)) {
+        const next = join(subfolder, `.${name}`);
+        mkdirSync(join(scriptsFolder, next));
+        writeScript(next, name, later);
+        lines.push(`PATH=${quoteWord(join(SCRIPTS_MOUNT, next))}:$PATH`);
+      }
+      lines.push(`exec ${quoteWord(toViewPath(project, join(folder, name)))} "$@"`);
+      usedFolders.add(folder);
+    }
+    writeFileSync(join(scriptsFolder, subfolder, name), `${lines.join('\n')}\n`, { mode: 0o755 });
+  }
+
   for (const [name, first] of mapNames(userFolders)) {
-    const folder = first === found.get(name) ? undefined : findFolder(name, userFolders);
-    if (folder === undefined || !isAbsolute(folder)) continue;
-    const script = `#!/bin/sh\nexec ${quoteWord(toViewPath(project, join(folder, name)))} "$@"\n`;
-    writeFileSync(join(scriptsFolder, name), script, { mode: 0o755 });
-    usedFolders.add(folder);
+    if (first === found.get(name) && !holdsShims(first)) continue;
+    const holders = listHolders(name, userFolders);
+    if (isAbsolute(holders[0] ?? '')) writeScript('', name, holders);
   }
   const text = [SCRIPTS_MOUNT, ...folders.map((folder) => toViewPath(project, folder))].join(delimiter);
   return { text, scriptsFolder, usedFolders: [...usedFolders] };
 }
 
-function findFolder(name: string, folders: readonly string[]): string | undefined {
-  return folders.find((folder) => isExecutable(join(folder, name)));
+function listHolders(name: string, folders: readonly string[]): readonly string[] {
+  return folders.filter((folder) => isExecutable(join(folder, name)));
+}
+
+/** pyenv, rbenv, nodenv, asdf and mise all give their folder this name. */
+function holdsShims(folder: string): boolean {
+  return basename(folder) === 'shims';
 }
 
 /** Returns the first of the folders for each name in them. */

@@ -7,7 +7,7 @@ import { tracedSerially } from './tracer/traced.ts';
 async function runWithTools(t: ExecutionContext, tools: Readonly<Record<string, string>>, script: string) {
   const { PATH } = process.env;
   const bin = createFiles(t, tools);
-  process.env['PATH'] = [bin, join(bin, 'missing'), PATH].join(delimiter);
+  process.env['PATH'] = [join(bin, 'shims'), bin, join(bin, 'missing'), PATH].join(delimiter);
   try {
     return {
       bin,
@@ -37,3 +37,16 @@ tracedSerially(
     t.deepEqual(lines, [`${bin}/tool a  b`, `${bin}/date c`, 'Linux']);
   },
 );
+
+tracedSerially('a shim finds the next program of its name, or none', 'sh -c true', async (t) => {
+  const shim = `#!/bin/sh
+[ -z "$IS_REPEATED" ] || exit
+export IS_REPEATED=1
+PATH=$(echo "$PATH" | sed "s|\${0%/*}:||") exec "\${0##*/}"`;
+  const { lines } = await runWithTools(
+    t,
+    { 'shims/tool': shim, 'shims/uname': shim, 'shims/absent': shim, tool: '#!/bin/sh\necho hello' },
+    'tool; uname; absent 2>&1; true',
+  );
+  t.deepEqual(lines, ['hello', 'Linux', 'absent: not found']);
+});
