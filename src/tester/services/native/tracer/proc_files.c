@@ -8,10 +8,12 @@
 #include "sockets.h"
 
 #include <errno.h>
+#include <linux/magic.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/statfs.h>
 #include <sys/syscall.h>
 #include <sys/uio.h>
 #include <time.h>
@@ -48,12 +50,20 @@ static const struct {
 static const char *const steady_names[] = { "auxv", "cmdline", "comm", "coredump_filter", "environ", "filesystems", "limits",
                                             "maps", "mem", "oom_adj", "oom_score_adj", "version" };
 
+/** Returns the device of the file system at `path`, or 0 if it has another type, as a plain folder in a chroot has. */
+static dev_t find_device(const char *path, long type) {
+  struct statfs system;
+  struct stat root;
+  return statfs(path, &system) == 0 && (long)system.f_type == type && stat(path, &root) == 0 ? root.st_dev : 0;
+}
+
 /** Whether a file is a regular file in /proc or /sys, and so may expose the state of the real machine. */
 bool is_machine_file(const struct stat *status) {
   static dev_t proc_device, sys_device;
-  struct stat root;
-  if (proc_device == 0 && stat("/proc", &root) == 0) proc_device = root.st_dev;
-  if (sys_device == 0 && stat("/sys", &root) == 0) sys_device = root.st_dev;
+  if (proc_device == 0) {
+    proc_device = find_device("/proc", PROC_SUPER_MAGIC);
+    sys_device = find_device("/sys", SYSFS_MAGIC);
+  }
   return (status->st_dev == proc_device || status->st_dev == sys_device) && S_ISREG(status->st_mode);
 }
 
