@@ -22,6 +22,7 @@ inBrowser('a fault of a cluster with flight records is replayed in the player', 
     await page.locator('[data-fault="3"] td:last-child', { hasText: /^\d+$/ }).waitFor(PATIENCE);
     // Without its record, the replay leaves out n2, and does not count it as down.
     rmSync(getRecordPath(flights, 2));
+    await page.locator('[data-value]').fill('typed');
     await page.getByRole('button', { name: 'Replay this fault of n3 in the simulator' }).click();
     await page.locator('[data-headline]', { hasText: 'the group went through 1 crash' }).waitFor(PATIENCE);
     t.regex(await page.locator('[data-headline]').innerText(), /^Nothing was checked: /);
@@ -33,6 +34,7 @@ inBrowser('a fault of a cluster with flight records is replayed in the player', 
     const link = page.url();
     await page.locator('[data-back-to-live]').click();
     await page.locator('[data-safety]').waitFor(PATIENCE);
+    t.is(await page.locator('[data-value]').inputValue(), 'typed');
     t.deepEqual(complaints, []);
     await page.close();
     const again = await openAt(link);

@@ -1,4 +1,6 @@
 /** What the page of a cluster claims, compared with what the nodes answer. The tests share a cluster, which they wear down. */
+import { once } from 'node:events';
+import { createServer } from 'node:net';
 import test from 'ava';
 import type { Page } from 'playwright-core';
 import { send } from '../store/server/clients.ts';
@@ -250,6 +252,34 @@ inBrowser('a double click adds one node', async (t) => {
   await page.close();
 });
 
+inBrowser('a node that cannot start shows the reason, and can be removed', async (t) => {
+  const { page } = await openAt(`${cluster.controller}/`);
+  await green(page, 2);
+  const lastPort = Number((await cluster.report()).at(-1)?.address.split(':')[1]);
+  const occupant = createServer().listen(lastPort + 1, '127.0.0.1');
+  t.teardown(() => void occupant.close());
+  await once(occupant, 'listening');
+  await page.locator('[data-add]').click();
+  const failing = page.getByText(/cannot start: .*in use/);
+  await failing.waitFor();
+  t.is((await send('DELETE', `${cluster.controller}/cluster/workers/1`)).status, 409);
+  await page.getByRole('button', { name: 'Remove the new node' }).click();
+  await failing.waitFor({ state: 'detached' });
+  t.is((await cluster.report()).length, 2);
+  await page.close();
+});
+
+inBrowser('a request that hangs times out', async (t) => {
+  const { page } = await openAt(`${cluster.controller}/`);
+  await green(page, 2);
+  await page.route(/\/kv\//, () => {});
+  await page.evaluate('AbortSignal.timeout = AbortSignal.timeout.bind(AbortSignal, 200); 0');
+  await page.locator('[data-action="put"]').click();
+  await page.locator('[data-request-status]', { hasText: 'may have happened' }).waitFor();
+  t.true(await page.locator('[data-action="put"]').isEnabled());
+  await page.close();
+});
+
 inBrowser('a cache shows capacity, use, evictions and holders, and counts no expired copy', async (t) => {
   const cache = await TestCluster.start(4, [
     '--capacity',
@@ -277,12 +307,14 @@ inBrowser('a cache shows capacity, use, evictions and holders, and counts no exp
   await page.locator('[data-key]').blur();
   for (const node of holders) await card(page, node, 'holds the selected key');
   t.is(await page.getByText('holds the selected key').count(), holders.length);
+  await page.locator('[data-action="get"]').click();
+  await page.locator('[data-record]', { hasText: 'evicted' }).first().waitFor();
   await until('a cached copy', async () => {
     await send('GET', `http://${cache.node(1)}/kv/k019`);
     return (await cards(page).first().innerText()).includes('1 cached') || undefined;
   });
   await card(page, 1, '0 cached');
-  for (const name of ['Random data', 'Remove n4']) {
+  for (const name of ['Random data', 'Remove n4', 'Add a node']) {
     await page.getByRole('button', { name }).click();
     t.regex(await page.locator('dialog[open]').innerText(), /have a capacity.*evict/);
     await page.getByRole('button', { name: 'Cancel' }).click();

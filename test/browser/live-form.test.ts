@@ -61,8 +61,10 @@ async function appendAndSave(page: Page, text: string): Promise<void> {
   await page.focus('[data-value]');
   await page.evaluate('document.activeElement.setSelectionRange(1e9, 1e9)');
   await page.keyboard.type(text);
+  const reread = page.waitForResponse((response) => response.url().includes('level=linearizable'));
   await page.keyboard.press('Enter');
-  await waitForText(page, '[data-request-status]', 'has it');
+  await reread;
+  await waitForText(page, '[data-request-status]', ': stored');
 }
 
 inBothBrowsers('Enter shows a key, and changes nothing', async (t, page) => {
@@ -86,20 +88,53 @@ inBothBrowsers('an edited key shows its expiry, and keeps it', async (t, page) =
   t.true(Math.abs(Number(edited.expires) - Number(expires)) < 1_000);
 });
 
-inBothBrowsers(
-  'a typed value is stored as by the command put, and a shown one is saved unchanged',
-  async (t, page) => {
-    await store('version', '12');
-    await open(page);
-    await lookUp(page, 'version');
-    await appendAndSave(page, '');
-    t.is((await read('version')).value, '12');
-    await lookUp(page, 'version');
-    await type(page, '[data-value]', '1.1');
-    await appendAndSave(page, '0');
-    t.is((await read('version')).value, '1.10');
-  },
-);
+inBothBrowsers('a value is edited in its own type, until the user chooses another', async (t, page) => {
+  await open(page);
+  for (const [index, text] of ['milk\neggs', '👩‍🚀', '12', '"a"'].entries()) {
+    await store(`text${index}`, text);
+    await lookUp(page, `text${index}`);
+    t.is(await getValue(page), text);
+    await appendAndSave(page, '3');
+    t.is((await read(`text${index}`)).value, `${text}3`);
+  }
+  await store('object', { a: 1 });
+  await lookUp(page, 'object');
+  await enter(page, '[data-value]', '{"a":2,}');
+  await waitForText(page, '[data-request-status]', 'is not JSON');
+  t.deepEqual((await read('object')).value, { a: 1 });
+  await page.select('[data-type]', 'text');
+  await appendAndSave(page, '');
+  t.is((await read('object')).value, '{"a":2,}');
+});
+
+inBothBrowsers('Delete spares a value that was not shown, and Put shows the true expiry', async (t, page) => {
+  await store('moving', 'first');
+  await open(page);
+  await type(page, '[data-key]', 'absent');
+  await page.click('[data-action="delete"]');
+  await waitForText(page, '[data-request-status]', 'no such key');
+  t.is(await page.$('dialog[open]'), null);
+  await type(page, '[data-key]', 'moving');
+  await page.click('[data-action="delete"]');
+  await waitForText(page, 'dialog[open]', 'Delete moving?');
+  await store('moving', 'second');
+  await page.click('[data-confirm-button]');
+  await waitForText(page, '[data-request-status]', 'not as shown here');
+  await lookUp(page, 'moving');
+  let { value } = await read('moving');
+  t.is(value, 'second');
+  for (const query of ['?ttl_ms=600000', '?ttl_ms=6000000', '']) {
+    await store(`moving${query}`, value);
+    await appendAndSave(page, '!');
+    const stored = await read('moving');
+    value = stored.value;
+    const time = await page.evaluate(`new Date(${stored.expires}).toLocaleString()`);
+    t.is(
+      await page.evaluate(`document.querySelector('[data-expiry]')?.textContent`),
+      query ? `Expires at ${time}. Put keeps that time.` : undefined,
+    );
+  }
+});
 
 inBothBrowsers(
   'keys that differ in spaces look different, and a long value is edited whole',

@@ -163,10 +163,15 @@ inBrowser('a node is added and another removed, and the ring follows', async (t)
   t.timeout(2 * PATIENCE.timeout);
   const { page, complaints } = await openAt(`${cluster.controller}/`);
   await green(page, SIZE);
+  await page.locator('[data-safety]', { hasText: /(safe|kv)$/ }).waitFor(PATIENCE);
+  await page.evaluate(`window.seen = new Set();
+    const headline = document.querySelector('[data-safety]').parentElement;
+    new MutationObserver(() => seen.add(headline.textContent)).observe(headline, { subtree: true, childList: true, characterData: true })`);
   await page.locator('[data-add]').click();
   await green(page, SIZE + 1);
   await page.locator(`svg [data-node="${SIZE + 1}"]`).waitFor(PATIENCE);
   await page.locator(`[data-card="${SIZE + 1}"]`, { hasText: /\d % of ring/ }).waitFor(PATIENCE);
+  t.notRegex(await page.evaluate<string>('[...seen].join()'), /are not ready/);
   await page.getByRole('button', { name: 'Remove n4' }).click();
   await page.locator('[data-confirm-button]').click();
   await cards(page, '[data-card="4"]').waitFor({ ...PATIENCE, state: 'detached' });

@@ -138,12 +138,12 @@ inBrowser('the form does not replace a value that it has not shown', async (t) =
   const url = `http://${cluster.node(1)}/kv/precious`;
   await send('PUT', url, '{"value":"mine"}');
   await put(page, 'precious', 'unseen');
-  await page.locator('[data-request-status]').getByText('not as shown here').waitFor();
+  await page.locator('[data-request-status]').getByText('it exists already').waitFor();
   t.is(JSON.parse((await send('GET', url)).body).value, 'mine');
   await page.locator('[data-action="get"]').click();
   await page.locator('[data-action="restore"]').click();
   await page.locator('[data-action="put"]').click();
-  await page.locator('[data-request-status]').getByText('replicas have it').waitFor();
+  await page.locator('[data-request-status]').getByText(': stored').waitFor();
   t.is(JSON.parse((await send('GET', url)).body).value, 'unseen');
   await page.close();
 });
@@ -159,7 +159,7 @@ inBrowser('a restored value goes to the key for which it was typed', async (t) =
   await status.getByText('"kept"').waitFor();
   await page.locator('[data-action="restore"]').click();
   await page.locator('[data-action="put"]').click();
-  await status.getByText('replicas have it').waitFor();
+  await status.getByText(': stored').waitFor();
   t.is(JSON.parse((await send('GET', url('bystander'))).body).value, 'kept');
   t.is(JSON.parse((await send('GET', url('drafted'))).body).value, 'my draft');
   await send('DELETE', url('drafted'));
@@ -193,7 +193,7 @@ inBrowser('a slow response is reported, and undoes neither a later request nor t
     await key.press('Enter');
     await told('get slow: "old"');
   });
-  await told('replicas have it');
+  await told(': stored');
   await value.press('Enter');
   await told('not as shown here');
   t.is(JSON.parse((await send('GET', url)).body).value, 'typed');
@@ -291,14 +291,13 @@ inBrowser('keys and values of any kind are shown as text', async (t) => {
       .waitFor(PATIENCE);
   }
   await put(page, 'large', 'v'.repeat(1_000_000));
-  await page
-    .locator('[data-request-status]', { hasText: /put large: \d replicas have it/ })
-    .waitFor(PATIENCE);
+  await page.locator('[data-request-status]', { hasText: 'put large: stored' }).waitFor(PATIENCE);
   await page.locator('[data-action="get"]').click();
   await page.locator('[data-request-status]', { hasText: '(1000002 characters)' }).waitFor(PATIENCE);
   await put(page, '..', 'x');
   await page.locator('[data-request-status]', { hasText: 'a browser cannot use the key' }).waitFor(PATIENCE);
   t.deepEqual(complaints, []);
+  await page.locator('[data-type]').selectOption('json');
   await put(page, 'number', '[9007199254740993]');
   await page.locator('[data-request-status]', { hasText: /9007199254740993 does not fit/ }).waitFor(PATIENCE);
   await page.close();
@@ -308,7 +307,7 @@ inBrowser('a key that changes the direction of text scrambles no sentence', asyn
   const { page } = await openAt(`${cluster.controller}/`);
   await page.locator('[data-safety].safe').waitFor(PATIENCE);
   await put(page, 'אב\u202e', 'hello');
-  await page.locator('[data-request-status]', { hasText: 'replicas have it' }).waitFor(PATIENCE);
+  await page.locator('[data-request-status]', { hasText: ': stored' }).waitFor(PATIENCE);
   t.regex(
     (await page.locator('[data-request-status]').textContent()) ?? '',
     /^put "\u2067אב\u2069\\u202e": /,

@@ -1,5 +1,5 @@
-/** Values as people type them, after `put` or into the dashboard. */
-import { stringifyDeep, tryParseJson } from './json.ts';
+/** Values as people type them, after `put`. */
+import { tryParseJson } from './json.ts';
 
 /**
  * Parses a value as JSON, falling back to a plain string, so that both `hello` and `{"a":1}` work. A number that would
@@ -10,10 +10,4 @@ export function parseTypedValue(text: string): unknown {
   if (value === undefined) return text;
   // The line break that `echo` adds does not count.
   return typeof value === 'number' && JSON.stringify(value) !== text.replace(/\r?\n$/, '') ? text : value;
-}
-
-/** Returns one line that `parseTypedValue` reads as this value. A string has quotes only if it needs them. */
-export function formatTypedValue(value: unknown): string {
-  const isPlain = typeof value === 'string' && /^\P{C}+$/u.test(value) && parseTypedValue(value) === value;
-  return isPlain ? value : stringifyDeep(value);
 }

@@ -22,6 +22,7 @@ export interface NodeCard {
   /** Undefined unless the node is up. */
   readonly reportedStatus: NodeStatus | undefined;
   readonly unreadyReason: string | undefined;
+  readonly failedStart: ProcessInfo['failed_start'];
   /** The nodes that suspect this node or have removed it. Empty unless this node is an owner. */
   readonly suspectedBy: readonly number[];
   /** Whether another node knows a newer epoch of the ring. */
@@ -34,6 +35,10 @@ export function createCards({ update: { nodes, ring }, statuses }: ClusterState)
   const upStatuses = nodes.flatMap((info) => (getState(info) === 'up' && statuses.get(info.address)) || []);
   // The ring is fetched after the statuses, so its epoch may be newer although no node was behind.
   const newestEpoch = Math.max(...upStatuses.map(({ epoch }) => epoch?.number ?? 0));
+  // A new node does not know all members yet.
+  const witnesses = upStatuses.filter(({ node_id: id }) =>
+    ring?.members.some(({ node_id, state }) => node_id === id && state !== 'joining'),
+  );
   return nodes.map((processInfo) => {
     const { node_id: id, address, starts: startCount, pid, leaving } = processInfo;
     const nodeState = getState(processInfo);
@@ -42,7 +47,7 @@ export function createCards({ update: { nodes, ring }, statuses }: ClusterState)
     const ringRole = leaving ? 'leaving' : member?.state;
     const awaited = nodeState === 'up' || id === null ? (ring?.pending?.waiting_for ?? []) : [id];
     // A node that is missing from another's member list has been removed by it.
-    const suspecting = upStatuses.filter((status) => member?.state === 'owner' && !seesAlive(status, id));
+    const suspecting = witnesses.filter((status) => member?.state === 'owner' && !seesAlive(status, id));
     return {
       address,
       startCount,
@@ -55,6 +60,7 @@ export function createCards({ update: { nodes, ring }, statuses }: ClusterState)
       waitsFor: ringRole === 'joining' || ringRole === 'leaving' ? awaited : [],
       share: member?.share,
       unreadyReason: reportedStatus && explainUnready(reportedStatus, nodes),
+      failedStart: processInfo.failed_start,
       suspectedBy: suspecting.map(({ node_id }) => node_id),
       isBehind: reportedStatus?.epoch != null && reportedStatus.epoch.number < newestEpoch,
     };

@@ -1,7 +1,6 @@
 import { ref } from 'vue';
 import { tryParseJson } from '../../base/lib/json.ts';
 import { majorityOf } from '../../base/lib/numbers.ts';
-import { parseTypedValue } from '../../base/lib/typed-value.ts';
 import { formatNodeList, type NodeCard } from './card.ts';
 
 /** An HTTP response from the controller. Status 0 means that the request failed without a response. */
@@ -11,6 +10,9 @@ export interface ControllerResponse {
   readonly headers?: Headers;
 }
 
+/** Longer than the controller waits for a node. */
+const TIMEOUT_MS = 20_000;
+
 /** HTTP client for the controller, the process that manages a cluster's nodes and serves its page. */
 export class ControllerClient {
   /** The bearer token entered by the user, or ''. It is kept only in memory. */
@@ -18,15 +20,21 @@ export class ControllerClient {
   /** Whether a change was refused because the token only allows reading. */
   readonly isReadOnly = ref(false);
 
-  /** Sends a request. Never rejects: a network error yields status 0. */
+  /** Sends a request. Never rejects: a network error or a timeout yields status 0. */
   async request(
     method: string,
     path: string,
     body?: string,
     headers: HeadersInit = {},
+    timeoutMs = TIMEOUT_MS,
   ): Promise<ControllerResponse> {
     try {
-      const init = { method, headers, ...(body === undefined ? {} : { body }) };
+      const init = {
+        method,
+        headers,
+        signal: AbortSignal.timeout(timeoutMs),
+        ...(body === undefined ? {} : { body }),
+      };
       const response = await this.#fetch(path, init);
       if (response.status === 403) this.isReadOnly.value = true;
       return { status: response.status, text: await response.text(), headers: response.headers };
@@ -36,8 +44,8 @@ export class ControllerClient {
   }
 
   /** Sends a GET request that is excluded from the cluster's load statistics. */
-  observe(path: string): Promise<ControllerResponse> {
-    return this.request('GET', path, undefined, { 'orrery-observer': '1' });
+  observe(path: string, timeoutMs?: number): Promise<ControllerResponse> {
+    return this.request('GET', path, undefined, { 'orrery-observer': '1' }, timeoutMs);
   }
 
   /** Opens a streaming response. Rejects on a network error. */
@@ -61,12 +69,6 @@ export class ControllerClient {
 /** Encodes a key as a path segment. Lone surrogates, which `encodeURIComponent` refuses, become U+FFFD. */
 export function encodeKey(key: string): string {
   return encodeURIComponent(key.replace(/\p{Surrogate}/gu, '\ufffd'));
-}
-
-/** Formats user input as the body of a write. A list or object is passed verbatim, so that a node can refuse a number in it. */
-export function formatValueBody(input: string): string {
-  const value = parseTypedValue(input);
-  return typeof value === 'string' ? JSON.stringify({ value }) : `{"value":${input}}`;
 }
 
 /** Whether a key can be used in a URL. Browsers resolve `.` and `..` as path segments, even if encoded. */

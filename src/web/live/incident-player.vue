@@ -17,8 +17,11 @@ const metadata = {
   isFromLiveCluster: true,
 };
 
+const REPLAY_TIMEOUT_MS = 300_000;
+
 async function fetchRecording() {
-  const response = await props.controller.observe(`/cluster/incident?${formatIncidentQuery(props.incident)}`);
+  const path = `/cluster/incident?${formatIncidentQuery(props.incident)}`;
+  const response = await props.controller.observe(path, REPLAY_TIMEOUT_MS);
   if (response.status !== 200) throw new Error(describeFailure(response));
   return parseRecordedRun(response.text);
 }

@@ -2,10 +2,9 @@
 // A form to put, get and delete keys in the live cluster. It changes a key only if that is still as the form has shown
 // it. It emits `requestDone` after each request, so that the page can refresh the key's records.
 
-import { computed, reactive, ref } from 'vue';
+import { computed, reactive, ref, shallowRef } from 'vue';
+import { catchError } from '../../base/lib/attempt.ts';
 import { stringifyDeep } from '../../base/lib/json.ts';
-import { formatTypedValue } from '../../base/lib/typed-value.ts';
-import { formatCount } from '../../base/lib/words.ts';
 import { shorten } from '../../sim/trace/format/name.ts';
 import type ConfirmDialog from '../controls/confirm-dialog.vue';
 import SteadyButton from '../controls/steady-button.vue';
@@ -13,23 +12,18 @@ import { makeLegible } from '../style/legible.ts';
 import LegibleText from '../style/legible-text.vue';
 import { hasCapacity, type NodeCard } from './card.ts';
 import type { ControllerClient, ControllerResponse } from './controller-client.ts';
-import {
-  describeFailures,
-  describeKeyFailure,
-  encodeKey,
-  formatValueBody,
-  isAddressable,
-} from './controller-client.ts';
+import { describeFailures, describeKeyFailure, encodeKey, isAddressable } from './controller-client.ts';
+import { type FormValue, formatValueBody, toFormValue } from './form-value.ts';
 import { formatKeyName } from './key-name.ts';
-import { compareVersions } from './known-records.ts';
+import { compareVersions, type KnownRecord } from './known-records.ts';
 
 const props = defineProps<{
   controller: ControllerClient;
   selectedKey: string;
   /** The replicas of the selected key. */
   replicas: readonly number[];
-  /** The newest version of the selected key that a node has reported. */
-  newestVersion: string | undefined;
+  /** Each node's record of the selected key. */
+  records: ReadonlyMap<number, KnownRecord>;
   /** The current Unix time. */
   nowMs: number;
   cards: readonly NodeCard[];
@@ -37,7 +31,7 @@ const props = defineProps<{
 }>();
 const emit = defineEmits<{ select: [key: string]; requestDone: [] }>();
 
-/** A value that the form has read or written. `expires` is in Unix milliseconds. */
+/** A value that the form has read. `expires` is in Unix milliseconds. */
 interface ShownValue {
   readonly key: string;
   readonly etag: string;
@@ -59,44 +53,60 @@ const CHARACTERS_PER_ROW = 30;
 const RANDOM_KEY_COUNT = 20;
 
 const key = ref('greeting');
-const value = ref('hello');
+const value = shallowRef<FormValue>({ type: 'text', text: 'hello' });
+const valueText = computed({ get: () => value.value.text, set: (text) => edit({ text }) });
+const valueType = computed({ get: () => value.value.type, set: (type) => edit({ type }) });
 const lastShown = ref<ShownValue>();
 const shown = computed(() => (lastShown.value?.key === key.value ? lastShown.value : undefined));
 const valueRows = computed(() =>
-  Math.min(MAX_VALUE_ROWS, Math.ceil(value.value.length / CHARACTERS_PER_ROW) || 1),
+  Math.min(
+    MAX_VALUE_ROWS,
+    valueText.value
+      .split('\n', MAX_VALUE_ROWS)
+      .reduce((rows, line) => rows + (Math.ceil(line.length / CHARACTERS_PER_ROW) || 1), 0),
+  ),
 );
 const expiry = computed(() => {
   const { expires, version = '' } = shown.value ?? {};
-  if (expires === undefined) return '';
+  const newer = [...props.records.values()].flatMap(({ record }) =>
+    record && compareVersions(record.version, version) > 0 ? record : [],
+  );
+  if (expires === undefined || newer.some((record) => record.value !== undefined)) return '';
   const time = new Date(expires).toLocaleString();
   if (expires <= props.nowMs) return `The value that was read expired at ${time}.`;
-  const isReplaced = compareVersions(props.newestVersion ?? '', version) > 0;
-  return isReplaced ? '' : `Expires at ${time}. Put keeps that time.`;
+  return newer.length > 0 ? '' : `Expires at ${time}. Put keeps that time.`;
 });
 /** The status of the latest request, after that of each write that was still pending when it began. */
 const statusLines = ref<StatusLine[]>([]);
 const isBusy = computed(() => statusLines.value.at(-1)?.pending !== undefined);
-/** Typed text that was replaced before it was stored, with the key that it was meant for. */
-const draft = ref<{ readonly key: string; readonly text: string }>();
-/** The text that the form has last read or written. Any other was typed. */
-let untypedText = value.value;
+/** A typed value that was replaced before it was stored, with the key that it was meant for. */
+const draft = shallowRef<{ readonly key: string; readonly value: FormValue }>();
+/** The value that the form has last read or written. Any other was typed. */
+let untypedValue = value.value;
 
-function showValue(text: string): void {
-  if (![untypedText, text, ''].includes(value.value)) draft.value = { key: key.value, text: value.value };
-  value.value = untypedText = text;
+const isSameValue = (a: FormValue, b: FormValue) => a.type === b.type && a.text === b.text;
+
+function edit(change: Partial<FormValue>): void {
+  value.value = { ...value.value, ...change };
+}
+
+function showValue(next: FormValue): void {
+  if (valueText.value !== '' && ![untypedValue, next].some((other) => isSameValue(other, value.value)))
+    draft.value = { key: key.value, value: value.value };
+  value.value = untypedValue = next;
 }
 
 function restoreDraft(): void {
   const restored = draft.value;
   if (restored === undefined) return;
-  draft.value = value.value === untypedText ? undefined : { key: key.value, text: value.value };
-  [key.value, value.value] = [restored.key, restored.text];
+  draft.value = isSameValue(value.value, untypedValue) ? undefined : { key: key.value, value: value.value };
+  [key.value, value.value] = [restored.key, restored.value];
   emit('select', restored.key);
 }
 
 /** Shows a key that was chosen elsewhere on the page, with its own value. */
 function choose(chosenKey: string): void {
-  showValue('');
+  showValue(toFormValue(''));
   [key.value, lastShown.value] = [chosenKey, undefined];
   void getKey();
 }
@@ -127,70 +137,84 @@ async function runWithStatus<T>(
 }
 
 function describeResponse(method: Method, keyName: string, response: ControllerResponse): string {
-  if (response.status === 412)
-    return 'nothing was changed, since the key is not as shown here: press Get first';
   if (response.status === 404)
     return method === 'PUT'
       ? 'nothing was stored, since the key is gone: press Put again to create it'
       : 'there is no such key';
   if (!isSuccess(response))
     return describeKeyFailure(response, props.selectedKey === keyName ? props.replicas : [], props.cards);
-  // The response to a write has a `note` if some replicas have not acknowledged it yet.
-  const body = JSON.parse(response.text) as { value?: unknown; replicas: number; note?: string };
-  if (method === 'GET') {
-    const json = stringifyDeep(body.value);
-    return json.length > MAX_SHOWN_LENGTH
-      ? `${json.slice(0, MAX_SHOWN_LENGTH)} … (${json.length} characters)`
-      : json;
-  }
-  const subject = formatCount(body.replicas, 'replica has', 'replicas have');
-  return `${subject} ${method === 'PUT' ? 'it' : 'deleted it'}${body.note === undefined ? '' : ' so far'}`;
+  if (method !== 'GET') return method === 'PUT' ? 'stored' : 'deleted';
+  const json = stringifyDeep(JSON.parse(response.text).value);
+  return json.length > MAX_SHOWN_LENGTH
+    ? `${json.slice(0, MAX_SHOWN_LENGTH)} … (${json.length} characters)`
+    : json;
 }
 
-/** Sends a request for the key in the form. Calls `onSuccess` unless a later request has begun. */
-async function requestKey(
-  method: Method,
-  { query = '', body, headers }: { query?: string; body?: string; headers?: Record<string, string> },
-  onSuccess: (stored: ShownValue, text: string) => void,
-): Promise<void> {
-  const keyName = key.value;
+/**
+ * Sends a request for the key in the form, and then shows what the store holds, unless a later request has begun. A
+ * write is conditional on the value that is shown, or else on the absence of the key.
+ */
+async function requestKey(method: Method, body?: string): Promise<void> {
+  const [keyName, sentValue, etag] = [key.value, value.value, shown.value?.etag];
   if (!isAddressable(keyName)) {
     const text = `a browser cannot use the key '${keyName}' in a URL; use the command line instead`;
     return addStatusLine({ text, pending: undefined });
   }
   emit('select', keyName);
-  const request = props.controller.request(method, `/kv/${encodeKey(keyName)}${query}`, body, headers);
-  await runWithStatus(method, formatName(keyName), request, (response, isLatest) => {
-    const getHeader = (name: string) => response.headers?.get(name) ?? '';
-    const [etag, version] = [getHeader('etag'), getHeader('record-version')];
-    const expires = Number(getHeader('record-expires')) || undefined;
-    if (isLatest && isSuccess(response)) onSuccess({ key: keyName, etag, version, expires }, response.text);
-    if (isLatest && response.status === 404 && lastShown.value?.key === keyName) lastShown.value = undefined;
-    return describeResponse(method, keyName, response);
-  });
+  await runWithStatus(
+    method,
+    formatName(keyName),
+    send(method, keyName, etag, body),
+    ([response, read], isLatest) => {
+      if (isLatest && key.value === keyName) {
+        if (method === 'PUT' && isSuccess(response)) untypedValue = sentValue;
+        if (read !== undefined) showRead(read, sentValue, method === 'PUT' ? response : undefined);
+        else if (isSuccess(response) || response.status === 404) lastShown.value = undefined;
+      }
+      if (response.status !== 412) return describeResponse(method, keyName, response);
+      const reason = etag === undefined ? 'it exists already' : 'the key is not as shown here';
+      return `nothing was changed, since ${reason}: press Get first`;
+    },
+  );
 }
 
-function getKey(): Promise<void> {
-  const textBefore = value.value;
+/** Returns the response, and that of a successful read. Only a read tells the expiry, so one follows each Put. */
+async function send(method: Method, keyName: string, etag: string | undefined, body: string | undefined) {
+  const path = `/kv/${encodeKey(keyName)}`;
   // At the default level, a node may answer from a stale cache.
-  return requestKey('GET', { query: '?level=linearizable' }, (stored, text) => {
-    if (key.value !== stored.key || value.value !== textBefore) return;
-    showValue(formatTypedValue(JSON.parse(text).value));
-    lastShown.value = stored;
-  });
+  const get = () => props.controller.request('GET', `${path}?level=linearizable`);
+  const query = method === 'PUT' && etag !== undefined ? '?keep_ttl=true' : '';
+  const condition = etag === undefined ? { 'if-none-match': '*' } : { 'if-match': etag };
+  const response = await (method === 'GET'
+    ? get()
+    : props.controller.request(method, path + query, body, condition));
+  const read = method === 'PUT' && isSuccess(response) ? await get() : response;
+  return [response, method !== 'DELETE' && isSuccess(read) ? read : undefined] as const;
 }
 
-function putKey(): Promise<void> {
-  const text = value.value;
-  const { etag, expires } = shown.value ?? {};
-  const condition =
-    etag === undefined
-      ? { headers: { 'if-none-match': '*' } }
-      : { query: '?keep_ttl=true', headers: { 'if-match': etag } };
-  return requestKey('PUT', { ...condition, body: formatValueBody(text) }, (stored) => {
-    untypedText = text;
-    lastShown.value = { ...stored, expires };
-  });
+/** Typing during the request is kept. It then counts as an edit of the value that was read only if `write` has stored that. */
+function showRead(
+  read: ControllerResponse,
+  sentValue: FormValue,
+  write: ControllerResponse | undefined,
+): void {
+  const getHeader = (name: string) => read.headers?.get(name) ?? '';
+  const etag = getHeader('etag');
+  if (etag !== write?.headers?.get('etag')) {
+    if (value.value !== sentValue) return;
+    showValue(toFormValue(JSON.parse(read.text).value));
+  }
+  const expires = Number(getHeader('record-expires')) || undefined;
+  lastShown.value = { key: key.value, etag, version: getHeader('record-version'), expires };
+}
+
+const getKey = () => requestKey('GET');
+
+async function putKey(): Promise<void> {
+  const body = catchError(SyntaxError, () => formatValueBody(value.value));
+  if (typeof body === 'string') return requestKey('PUT', body);
+  const text = `nothing was stored, since the value is not JSON (${body.message}): correct it, or choose the type text`;
+  addStatusLine({ text, pending: undefined });
 }
 
 /** Shift+Enter inserts a line break. An input method uses Enter to choose a word. */
@@ -200,16 +224,15 @@ function putOnEnter(event: KeyboardEvent): void {
   if (!isBusy.value) void putKey();
 }
 
-function confirmDelete(): void {
-  const headers = shown.value === undefined ? {} : { 'if-match': shown.value.etag };
+async function confirmDelete(): Promise<void> {
+  if (shown.value === undefined) await getKey();
+  if (shown.value === undefined) return;
   const question = {
     title: `Delete ${makeLegible(formatName(key.value))}?`,
     text: 'Its value cannot be restored.',
     action: 'Delete',
   };
-  props.confirmDialog?.open(question, () =>
-    requestKey('DELETE', { headers }, () => (lastShown.value = undefined)),
-  );
+  props.confirmDialog?.open(question, () => requestKey('DELETE'));
 }
 
 function confirmRandomKeys(): void {
@@ -224,9 +247,14 @@ function confirmRandomKeys(): void {
 
 function putRandomKeys(): void {
   const requests = [...crypto.getRandomValues(new Uint16Array(RANDOM_KEY_COUNT))].map((number) =>
-    props.controller.request('PUT', `/kv/random-${number.toString(36)}`, formatValueBody(`${number}`), {
-      'if-none-match': '*',
-    }),
+    props.controller.request(
+      'PUT',
+      `/kv/random-${number.toString(36)}`,
+      formatValueBody(toFormValue(number)),
+      {
+        'if-none-match': '*',
+      },
+    ),
   );
   void runWithStatus('PUT', `${RANDOM_KEY_COUNT} random keys`, Promise.all(requests), (responses) => {
     const failures = responses.filter((response) => !isSuccess(response));
@@ -245,13 +273,19 @@ function putRandomKeys(): void {
         @keydown.enter.prevent="getKey" @input="emit('select', key)"
       />
     </label>
-    <label>
-      <span class="small muted">Value, JSON or text</span>
-      <textarea
-        v-model="value" :rows="valueRows" class="mono" autocapitalize="off" spellcheck="false" data-value
-        @keydown.enter.exact="putOnEnter"
-      ></textarea>
-    </label>
+    <div class="value">
+      <label>
+        <span class="small muted">Value</span>
+        <textarea
+          v-model="valueText" :rows="valueRows" class="mono" autocapitalize="off" spellcheck="false" data-value
+          @keydown.enter.exact="putOnEnter"
+        ></textarea>
+      </label>
+      <label>
+        <span class="small muted">Type</span>
+        <select v-model="valueType" data-type><option value="text">text</option><option value="json">JSON</option></select>
+      </label>
+    </div>
     <span class="buttons">
       <SteadyButton type="submit" class="primary" :disabled="isBusy || key === ''" data-action="put">Put</SteadyButton>
       <SteadyButton :disabled="isBusy || key === ''" data-action="get" @click="getKey">Get</SteadyButton>
@@ -274,7 +308,8 @@ function putRandomKeys(): void {
 label { display: grid; align-content: start; gap: 0.15rem; min-width: 0; }
 input, textarea { width: 100%; }
 textarea { min-height: 34px; padding: 0.4rem 0.75rem; border: 1px solid var(--line); border-radius: 9px; background: var(--surface); resize: vertical; }
-.wide label { grid-column: 1 / -1; }
+.value { display: grid; grid-template-columns: minmax(0, 1fr) auto; gap: 0.5rem; }
+.wide > * { grid-column: 1 / -1; }
 .expiry { grid-column: 1 / -1; color: var(--soft); }
 .buttons { grid-column: 1 / -1; display: flex; flex-wrap: wrap; gap: 0.5rem; }
 .message {
@@ -285,6 +320,6 @@ textarea { min-height: 34px; padding: 0.4rem 0.75rem; border: 1px solid var(--li
 }
 
 @media (max-width: 600px) {
-  label { grid-column: 1 / -1; }
+  .form > * { grid-column: 1 / -1; }
 }
 </style>

@@ -4,7 +4,7 @@
 import { computed } from 'vue';
 import { formatReplicaRole } from '../ring/placement.ts';
 import LegibleText from '../style/legible-text.vue';
-import type { NodeCard } from './card.ts';
+import { hasCapacity, type NodeCard } from './card.ts';
 import type { KeyRecord } from './controller-responses.ts';
 import { formatKeyName } from './key-name.ts';
 import { describeHolders, findNewestVersion, type KnownRecord } from './known-records.ts';
@@ -53,7 +53,8 @@ function formatValue(record: KeyRecord | undefined, isUnresponsive: boolean): st
   if (record === undefined) return isUnresponsive ? 'unknown' : 'does not have it';
   // The controller sends only the start of a long value.
   const { value, length: fullLength = 0 } = record;
-  if (value === undefined) return 'deleted or expired';
+  if (value === undefined)
+    return hasCapacity(props.cards) ? 'evicted, deleted or expired' : 'deleted or expired';
   return fullLength > MAX_SHOWN_LENGTH
     ? `${value.slice(0, MAX_SHOWN_LENGTH)} … (${fullLength} characters)`
     : value;

@@ -17,7 +17,6 @@ import HourBand from './hour-band.vue';
 import KeyForm from './key-form.vue';
 import KeyList from './key-list.vue';
 import KeyRecords from './key-records.vue';
-import { findNewestVersion } from './known-records.ts';
 import LiveCards from './live-cards.vue';
 import LiveRing from './live-ring.vue';
 import { LoadSampler } from './load-sampler.ts';
@@ -114,8 +113,21 @@ const replayFault = ({ node, beganAt }: Fault) =>
 const addNode = () => runOperation('add a node', 'POST', '/cluster/nodes');
 const removeNode = (node: number, query = '') =>
   runOperation(`remove n${node}`, 'DELETE', `/cluster/nodes/${node}${query}`);
+const abandonWorker = (worker: number) =>
+  runOperation('remove the new node', 'DELETE', `/cluster/workers/${worker}`);
 const sendSignal = (action: string, node: number) =>
   runOperation(`${action} n${node}`, 'POST', `/cluster/nodes/${node}/${action}`);
+
+const EVICTION_WARNING =
+  'The nodes have a capacity, so a change of the ring evicts all values that were written before the newest evicted one, however often they are read.';
+
+function confirmAdd() {
+  if (!hasCapacity(cards.value)) return void addNode();
+  confirmDialog.value?.open(
+    { title: 'Add a node?', text: EVICTION_WARNING, action: 'Add a node' },
+    () => void addNode(),
+  );
+}
 
 function confirmRemove(node: number) {
   const leftCount = stayingNodes.value.filter((id) => id !== node).length;
@@ -128,7 +140,7 @@ function confirmRemove(node: number) {
   const sentences = [
     ...(isUp ? [] : [`n${node} is not up, and leaves only when it is back.`]),
     'It hands its keys to the other nodes, leaves the ring, and its process ends.',
-    ...(mayEvict ? ['The nodes have a capacity, so this may evict keys for good.'] : []),
+    ...(mayEvict ? [EVICTION_WARNING] : []),
     leftCount < replicaCount.value
       ? `Keys lose copies: each will have only ${leftCount} of ${replicaCount.value} replicas.`
       : `Each key ${mayEvict ? 'that is not evicted ' : ''}keeps its ${formatCount(replicaCount.value, 'replica')}.`,
@@ -179,7 +191,8 @@ function handleSignal(action: 'pause' | 'continue' | 'kill', node: number) {
     :controller="controller" :incident="incident"
     @close="openIncident(undefined)"
   />
-  <template v-else>
+  <!-- What was typed outlasts a replay. -->
+  <div v-show="incident === undefined">
     <header>
       <BrandMark page-name="a live cluster" />
       <span class="small numbers" role="status" data-cluster>{{ summary?.header }}</span>
@@ -207,13 +220,13 @@ function handleSignal(action: 'pause' | 'continue' | 'kill', node: number) {
         <div class="head">
           <h2 id="nodes">Nodes</h2>
           <p class="small" role="status">{{ operationStatus }}</p>
-          <button type="button" data-add @click="addNode">Add a node</button>
+          <button type="button" data-add @click="confirmAdd">Add a node</button>
         </div>
         <LostNodes :lost="lostOwners" @remove="confirmRemoveLost" />
         <LiveCards
           :cards="cards" :rates="loadSampler.ratesByAddress.value" :replicas="replicas"
           :records="records" :selected-node="selectedNode"
-          @select="details.toggleNode($event)" @remove="confirmRemove" @signal="handleSignal"
+          @select="details.toggleNode($event)" @remove="confirmRemove" @signal="handleSignal" @abandon="abandonWorker"
         />
       </section>
       <div v-show="isShown" class="columns">
@@ -228,7 +241,7 @@ function handleSignal(action: 'pause' | 'continue' | 'kill', node: number) {
           <KeyForm
             ref="keyForm" :confirm-dialog="confirmDialog"
             :controller="controller" :selected-key="selectedKey" :replicas="replicas" :cards="cards"
-            :newest-version="findNewestVersion(records)" :now-ms="nowMs"
+            :records="records" :now-ms="nowMs"
             @select="details.selectKey($event)" @request-done="details.refreshSelectedRecords()"
           />
           <KeyRecords
@@ -252,7 +265,7 @@ function handleSignal(action: 'pause' | 'continue' | 'kill', node: number) {
       </section>
       <ConfirmDialog ref="confirmDialog" />
     </main>
-  </template>
+  </div>
 </template>
 
 <style scoped>
@@ -316,6 +329,6 @@ h1 { font: 400 clamp(1.2rem, 1rem + 0.9vw, 1.7rem) / 1.28 var(--serif); overflow
 }
 
 @media (max-width: 600px), (pointer: coarse) {
-  main :deep(:is(button, input, textarea)) { min-height: 44px !important; }
+  main :deep(:is(button, input, select, textarea)) { min-height: 44px !important; }
 }
 </style>

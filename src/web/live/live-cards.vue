@@ -23,6 +23,7 @@ const props = defineProps<{
 const emit = defineEmits<{
   select: [node: number];
   remove: [node: number];
+  abandon: [worker: number];
   signal: [action: 'pause' | 'continue' | 'kill', node: number];
 }>();
 
@@ -93,6 +94,7 @@ function describeProblems(card: NodeCard): string {
   const waiting = waitsFor.length === 0 ? '' : `, waits for ${formatNodeList(waitsFor)}`;
   return [
     ...(ringRole === undefined || ringRole === 'owner' ? [] : [`${ringRole}${waiting}`]),
+    ...(card.failedStart ? [`cannot start: ${card.failedStart.detail}`] : []),
     ...(card.isOutsideRing ? ['not in the ring'] : []),
     ...(card.reportedStatus?.warning === undefined ? [] : [card.reportedStatus.warning]),
     ...(unreadyReason === undefined ? [] : [`not ready: ${unreadyReason}`]),
@@ -160,6 +162,9 @@ const getPauseButton = ({ nodeState }: Pick<NodeCard, 'nodeState'>) =>
           title="It hands over what it has, and leaves for good"
           @click="emit('remove', card.node)"
         >Remove</SteadyButton>
+      </span>
+      <span v-else-if="card.failedStart" class="buttons small">
+        <button type="button" class="quiet" aria-label="Remove the new node" @click="emit('abandon', card.failedStart.worker)">Remove</button>
       </span>
     </li>
   </ul>

@@ -43,6 +43,8 @@ export interface ProcessInfo {
   readonly pid: number | null;
   /** Whether the controller was asked to remove the node. */
   readonly leaving?: boolean;
+  /** Set for a new node whose first start fails. */
+  readonly failed_start?: { readonly worker: number; readonly detail: string };
 }
 
 export interface RingInfo {

@@ -40,6 +40,18 @@ test('a card names the running nodes that suspect or have removed its node, and 
   );
 });
 
+test('a new node that does not know the members yet suspects none of them', (t) => {
+  const statuses = new Map([self(1, [1, 2]), self(2, [1, 2]), self(3, [3])]);
+  const update = {
+    ...processes(['online'], ['online'], ['online']),
+    ring: processes(['online'], ['online']).ring,
+  };
+  t.deepEqual(
+    createCards({ update, statuses }).flatMap(({ suspectedBy }) => suspectedBy),
+    [],
+  );
+});
+
 test('nodes that agree are not behind a ring that was fetched later', (t) => {
   const statuses = new Map([1, 2].map((id) => self(id, [1, 2], { epoch: 0 })));
   t.like(createCards({ update: processes(['online'], ['online']), statuses }), [

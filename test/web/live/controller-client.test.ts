@@ -1,18 +1,7 @@
 import test from 'ava';
 import { createCards } from '../../../src/web/live/card.ts';
-import {
-  describeFailures,
-  describeKeyFailure,
-  formatValueBody,
-} from '../../../src/web/live/controller-client.ts';
+import { describeFailures, describeKeyFailure } from '../../../src/web/live/controller-client.ts';
 import { processes, self } from './cluster-state.ts';
-
-test('valid JSON is sent exactly as entered, and anything else as a text, like a number that would change', (t) => {
-  for (const json of ['12', '[1.0, "a"]', '{"a":null}', '"text"'])
-    t.is(formatValueBody(json), `{"value":${json}}`);
-  for (const text of ['', 'hello', '1}, {"b":2', '01', '"', '1.10', '9007199254740993', '1e400'])
-    t.deepEqual(JSON.parse(formatValueBody(text)), { value: text });
-});
 
 test('a failed request names the missing replicas only if they are why it failed', (t) => {
   const update = processes(['online'], ['paused'], ['paused'], ['online']);

@@ -26,6 +26,7 @@ export function describeWorkers({ workers, upWorkers, replicas }: WorkerPool) {
       starts: worker.startCount,
       pid: worker.pid ?? null,
       leaving: worker.isLeaving,
+      failed_start: worker.firstStartError && { worker: worker.number, detail: worker.firstStartError },
     })),
   };
 }

@@ -68,6 +68,11 @@ export class Worker {
     return this.#child?.pid;
   }
 
+  /** Why the last start failed, if the node has never been up under this controller. */
+  get firstStartError(): string | undefined {
+    return this.nodeId === undefined ? this.#lastStartError : undefined;
+  }
+
   /** Why the node cannot start, once the error is known to be permanent or has repeated too often. */
   get fatalStartError(): string | undefined {
     return this.#isStartErrorTemporary && this.#failureCount < MAX_FAILURES
