@@ -18,7 +18,9 @@ import {
   YAMLParseError,
 } from 'yaml';
 import { must } from '../../../base/lib/assert.ts';
+import { catchError } from '../../../base/lib/attempt.ts';
 import { InputBudget, LIMITS, LimitError, Quota, requireDepth } from '../../../base/lib/limits.ts';
+import { findUnclosed } from './find-unclosed.ts';
 
 type YamlOptions = NonNullable<ConstructorParameters<typeof Composer>[0]>;
 
@@ -47,12 +49,19 @@ export function parseYaml(
   if (text.length > LIMITS.yamlValues) countTokens(cleanText);
   const lineCounter = new LineCounter();
   const composer = new Composer({ logLevel: 'error', ...options, uniqueKeys: false });
-  const [first, second] = composer.compose(
-    parseTokens(cleanText, lineCounter),
-    /* forceDoc */ true,
-    text.length,
-  );
+  const { tokens, limitError } = parseTokens(cleanText, lineCounter);
+  const [first, second] = composer.compose(tokens, /* forceDoc */ true, text.length);
   const document = must(first, 'a document');
+  const getLine = (offset: number): number => lineCounter.linePos(offset).line;
+  const errorOffset = document.errors.reduce((least, { pos }) => Math.min(least, pos[0]), Infinity);
+  // After a syntax error, each later line may seem nested in the one before it.
+  if (limitError && (errorOffset === Infinity || getLine(errorOffset) >= (limitError.line ?? 0)))
+    throw limitError;
+  const start = errorOffset === Infinity ? undefined : findUnclosed(cleanText, errorOffset);
+  if (start !== undefined && getLine(start) < getLine(errorOffset)) {
+    const problem = `this ${cleanText[start]} is not closed, or a line after it is not indented`;
+    document.errors.unshift(new YAMLParseError([start, start + 1], 'MISSING_CHAR', problem));
+  }
   // After an error in the first document, a second one may be a mere consequence of it.
   if (second !== undefined && document.errors.length === 0)
     document.errors.push(
@@ -104,20 +113,24 @@ function countTokens(text: string): void {
   }
 }
 
-function* parseTokens(text: string, lineCounter: LineCounter): Generator<CST.Token> {
+/** Stops at a limit, and then returns the tokens so far. */
+function parseTokens(text: string, lineCounter: LineCounter) {
   const parser = new Parser(lineCounter.addNewLine);
+  const tokens: CST.Token[] = [];
   lineCounter.addNewLine(0);
-  for (const token of new Lexer().lex(text)) {
-    yield* parser.next(token);
-    const [open, line] = [parser.stack.at(-1), lineCounter.lineStarts.length];
-    // The package recurses, and V8 can abort the process when it nearly runs out of stack.
-    requireDepth(parser.stack.length, line);
-    const isInMap =
-      open?.type === 'block-map' || (open?.type === 'flow-collection' && open.start.source === '{');
-    if (isInMap && open.items.length > LIMITS.yamlKeys)
-      throw new LimitError(`more than ${LIMITS.yamlKeys} keys in one map`, line);
-  }
-  yield* parser.end();
+  const limitError = catchError(LimitError, (): undefined => {
+    for (const token of new Lexer().lex(text)) {
+      tokens.push(...parser.next(token));
+      const [open, line] = [parser.stack.at(-1), lineCounter.lineStarts.length];
+      // The package recurses, and V8 can abort the process when it nearly runs out of stack.
+      requireDepth(parser.stack.length, line);
+      const isInMap =
+        open?.type === 'block-map' || (open?.type === 'flow-collection' && open.start.source === '{');
+      if (isInMap && open.items.length > LIMITS.yamlKeys)
+        throw new LimitError(`more than ${LIMITS.yamlKeys} keys in one map`, line);
+    }
+  });
+  return { tokens: [...tokens, ...parser.end()], limitError };
 }
 
 /** In one pass, finds repeated keys, binds each alias to its anchor, and charges the budget with all that it stands for. */
