@@ -36,6 +36,7 @@ export interface SimulateOptions
     | 'responses'
     | 'finding'
     | 'savedBy'
+    | 'ownNode'
   > {
   /** Number of nodes. Default: 3. */
   readonly nodes?: number | undefined;

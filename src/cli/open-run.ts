@@ -89,7 +89,7 @@ function buildRun(file: string, seed: number | undefined, flags: Variation): Ope
   const testcase = loadTestcase(file, flags);
   return {
     file,
-    ...getVariation(flags),
+    ...getVariation(testcase),
     name: testcase.name,
     testcase,
     scenario: testcase.build(seed ?? testcase.seed),

@@ -2,9 +2,12 @@
 // Root component of the simulation player (index.html). It simulates testcases in web workers and provides
 // the `Player` to all other components.
 
-import { defineAsyncComponent, provide, ref } from 'vue';
+import { defineAsyncComponent, onErrorCaptured, provide, ref, watch } from 'vue';
+import { must } from '../base/lib/assert.ts';
 import NodeCards from './cards/node-cards.vue';
-import { fetchServedPage } from './link/served-run.ts';
+import { useWindowEvent } from './controls/use-window-event.ts';
+import { clearSearch } from './diagram/filter.ts';
+import { fetchServedNode, fetchServedPage } from './link/served-run.ts';
 import { useUrlSync } from './link/use-url-sync.ts';
 import KeyHolders from './panels/key-holders.vue';
 import { PLAYER, Player } from './player/player.ts';
@@ -14,6 +17,7 @@ import PageHeader from './shell/page-header.vue';
 import RunView from './shell/run-view.vue';
 import { useDroppedFiles } from './shell/use-dropped-files.ts';
 import { useKeyboardShortcuts } from './shell/use-keyboard-shortcuts.ts';
+import { InvalidInput } from './simulator/run-source.ts';
 import { SimulatorThreads } from './simulator/simulator-threads.ts';
 
 const HistoryView = defineAsyncComponent(() => import('./histories/history-view.vue'));
@@ -37,6 +41,17 @@ useClock(player);
 const DEFAULT_TESTCASE = 'read.conf';
 const showsLessons = ref(false);
 
+const servedNodeLoaded = fetchServedNode().then((file) => (player.servedNode.value = file));
+watch(() => player.request.value?.file, clearSearch);
+
+/** Shows why a view's query has failed, as when `play` has stopped. Returns false if it did. */
+function showQueryError(error: unknown): boolean {
+  if (error instanceof InvalidInput) player.error.value = error;
+  return !(error instanceof InvalidInput);
+}
+onErrorCaptured(showQueryError);
+useWindowEvent('unhandledrejection', ({ reason }) => showQueryError(reason));
+
 const getLink = useUrlSync(player, openDefault);
 useKeyboardShortcuts(player);
 const isDraggingFile = useDroppedFiles(player);
@@ -54,9 +69,19 @@ async function openDefault(): Promise<boolean> {
   return !servedPage && openTestcase(DEFAULT_TESTCASE);
 }
 
+async function loadText(file: string): Promise<string> {
+  const [{ testcases }] = await Promise.all([import('./testcases/bundled-testcases.ts'), servedNodeLoaded]);
+  return must(testcases.get(file), 'the testcase', file);
+}
+
 async function openTestcase(file: string): Promise<boolean> {
-  const text = (await import('./testcases/bundled-testcases.ts')).testcases.get(file);
-  return text !== undefined && player.open({ file, text, seed: undefined, changes: [] });
+  return player.openFile(file, await loadText(file));
+}
+
+/** A lesson describes the built-in node, and all of its events. */
+async function openLesson(file: string): Promise<boolean> {
+  clearSearch();
+  return player.open({ file, text: await loadText(file), seed: undefined, changes: [] });
 }
 </script>
 
@@ -70,7 +95,7 @@ async function openTestcase(file: string): Promise<boolean> {
         type="button" class="small" data-cancel @click="simulator.cancel()">Cancel</button>
     </p>
     <LessonGuide
-      v-if="showsLessons || player.lesson.value" :open-testcase="openTestcase"
+      v-if="showsLessons || player.lesson.value" :open-testcase="openLesson"
       @list="listLessons(true)" @close="listLessons(false)"
     />
     <HistoryView

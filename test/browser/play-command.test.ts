@@ -1,14 +1,11 @@
-import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
-import type { ExecutionContext } from 'ava';
 import test from 'ava';
 import { formatFragment } from '../../src/cli/play/link.ts';
 import { OWN_CODES } from '../../src/runner/report/recording/event-log.ts';
 import { EVENT_KINDS } from '../../src/runner/run/event-kinds.ts';
-import { application, temporaryFolder, testcases } from '../cli/application.ts';
+import { temporaryFolder, testcases } from '../cli/application.ts';
 import { follow } from '../cli/follow.ts';
 import {
   editReference,
@@ -18,20 +15,7 @@ import {
   writeNode,
 } from '../store/own/edited-node.ts';
 import { inBrowser, open, openAt, timeIs } from './page.ts';
-
-/** Starts the command. @returns its process, and the address that it prints */
-async function play(
-  t: ExecutionContext,
-  ...words: readonly string[]
-): Promise<readonly [ChildProcess, string]> {
-  const process = spawn(application, ['play', ...words], {
-    cwd: temporaryFolder(t),
-    stdio: ['ignore', 'pipe', 'inherit'],
-  });
-  t.teardown(() => process.kill('SIGKILL'));
-  const [line] = (await once(createInterface(process.stdout), 'line')) as [string];
-  return [process, line];
-}
+import { play } from './play.ts';
 
 test('play prints the address of its page on loopback, and ends with SIGTERM', async (t) => {
   const [process, line] = await play(t, join(testcases, 'read.conf'), '--seed', '5');

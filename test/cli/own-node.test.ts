@@ -186,12 +186,12 @@ test('settings and scenarios that do not fit an own node are refused', async (t)
   const { folder, run } = prepare(t, []);
   writeFileSync(
     join(folder, 'a.yaml'),
-    '{ title: a, profile: classic, expect: { detector-accuracy: holds } }',
+    '{ title: a, profile: classic, expect: { minimal-movement: holds } }',
   );
   for (const [line, message] of [
     ['read.conf --set readQourum=1', /did you mean readQuorum/],
     ['read.conf --set readQuorum=many', /allowed: a number/],
-    ['a.yaml', /detector-accuracy cannot judge an own node/],
+    ['a.yaml', /minimal-movement cannot judge an own node/],
     ['a-term-has-one-leader', /names its own code/],
     ['grade 4-keys-move-to-new-nodes', /has no points/],
     ['grade a.yaml --csv', /cannot judge an own node/],

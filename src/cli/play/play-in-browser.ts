@@ -1,13 +1,12 @@
 import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { basename, extname } from 'node:path';
+import { extname } from 'node:path';
 import { attempt } from '../../base/lib/attempt.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { readTestcaseText } from '../../base/os/read-text.ts';
 import { describeSystemError, isSystemError } from '../../base/os/system-error.ts';
 import { badInput, badUsage } from '../../base/os/user-error.ts';
 import { formatScenario } from '../../runner/open/parse/format-scenario.ts';
-import { isScenarioFile } from '../../runner/open/parse/testcase.ts';
 import type { ScenarioChange } from '../../runner/report/recording/change.ts';
 import { PLAIN } from '../../runner/report/terminal/paint.ts';
 import { formatVariationFlags, isVaried } from '../../runner/run/variation.ts';
@@ -121,14 +120,13 @@ function formatRunFragment(
   { file, loss, set, protocol, name, scenario, saved }: OpenedRun,
   changes: readonly object[],
 ): string {
-  const title = protocol === undefined ? name : `${name} with ${basename(protocol)}`;
-  // The page cannot apply `--loss` and `--set`, nor replace the checkers of an own node in a scenario.
-  const isAsWritten = !isVaried({ loss, set }) && (protocol === undefined || !isScenarioFile(file));
+  // The page cannot apply `--loss` and `--set`.
+  const isAsWritten = !isVaried({ loss, set });
   const flags = formatVariationFlags({ loss, set, protocol }).join(' ');
   return formatFragment({
     ...(isAsWritten
-      ? { file: title + extname(file), text: readTestcaseText(file) }
-      : { file: `${title}.yaml`, text: formatScenario(scenario), flags }),
+      ? { file: name + extname(file), text: readTestcaseText(file) }
+      : { file: `${name}.yaml`, text: formatScenario(scenario), flags }),
     protocol,
     seed: scenario.seed,
     // Changes alter the digest, so there is nothing to compare.

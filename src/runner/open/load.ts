@@ -16,6 +16,7 @@ import { warnOfEarlierRelease } from './earlier-release.ts';
 import { findTestcases } from './find.ts';
 import { isUserError } from './internal-error.ts';
 import { prepareOwnNodeTestcase } from './own-node-testcase.ts';
+import { parseScenario } from './parse/scenario-file.ts';
 import {
   DEFAULT_SEED,
   FOLDER_SCAN_EXTENSIONS,
@@ -53,7 +54,7 @@ export interface Loader {
 /** @param prepareScenario reads a scenario file that no flag changes, and loads its code */
 export function createLoader(extension: FileExtension, prepareScenario: Loader['prepareTestcase']): Loader {
   const prepareTestcase: Loader['prepareTestcase'] = (source, inProcessProtocol) =>
-    prepareWithFlags(source, extension) ??
+    prepareWithFlags(withNamedNode(source, extension), extension) ??
     (isScenarioFile(source.file)
       ? prepareScenario(source, inProcessProtocol)
       : createTestcase(source, readClassic(source.text, source.file)));
@@ -92,6 +93,18 @@ function loadFile(
     const command = `${applicationCommand()} ${input.command} ${quotePath(file)}`;
     throw badInput(`${file}: not a testcase; if it is a ${input.kind}, use: ${command}`);
   }
+}
+
+/** Adds the flags that the field `ownNode` stands for. */
+function withNamedNode(source: TestcaseText, extension: FileExtension): TestcaseText {
+  const { file, text, protocol, set } = source;
+  // Most files lack the field, and need not be parsed twice.
+  const node =
+    isScenarioFile(file) && text.includes('ownNode')
+      ? parseScenario(text, file, extension).ownNode
+      : undefined;
+  if (node === undefined || (protocol ?? node.file) !== node.file) return source;
+  return { ...source, protocol: node.file, set: node.set ? { ...node.set, ...set } : set };
 }
 
 function prepareWithFlags(source: TestcaseText, extension: FileExtension): Testcase | undefined {

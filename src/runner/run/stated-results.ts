@@ -6,13 +6,10 @@ import type { TraceIndex } from '../../check/trace/trace-index.ts';
 import type { Judgement } from '../../check/trace/witness.ts';
 import { undecided } from '../../check/verdict.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { FIRST_BURST_ID, FIRST_PROBE_ID } from '../../sim/scenario/workload.ts';
 
-/** The requests that a user adds in a fork have IDs from here up to those of bursts, also in the fork's saved file. */
-export const FIRST_ADDED_REQUEST_ID = FIRST_PROBE_ID + 50_000_000;
-
-export function isAddedRequest(id: number): boolean {
-  return id >= FIRST_ADDED_REQUEST_ID && id < FIRST_BURST_ID;
+/** Returns the IDs of the requests that a user has added in a fork. */
+export function listAddedRequests({ acts }: Scenario): ReadonlySet<number> {
+  return new Set(acts.flatMap((act) => (act.kind === 'request' && act.isAdded ? act.request : [])));
 }
 
 /**
@@ -43,12 +40,13 @@ export function expectedAnswers({ acts }: Scenario): ReadonlyMap<RequestId, Expe
  * can neither fail nor pass.
  */
 export function checkStatedResults<Result>(
-  trace: TraceIndex,
+  { trace, scenario }: { readonly trace: TraceIndex; readonly scenario: Scenario },
   stated: ReadonlyMap<RequestId, Result>,
   check: (trace: TraceIndex, stated: ReadonlyMap<RequestId, Result>) => Judgement,
 ): Judgement {
+  const added = listAddedRequests(scenario);
   const writes = [...trace.requests.values()]
-    .filter(({ id, replied }) => isAddedRequest(id) && replied[0]?.event.outcome.kind !== 'failed')
+    .filter(({ id, replied }) => added.has(id) && replied[0]?.event.outcome.kind !== 'failed')
     .flatMap(({ requested }) => requested.filter(({ event }) => event.operation.kind !== 'read'));
   const findSeenWrite = (id: RequestId) => {
     const { requested = [], replied = [] } = trace.requests.get(id) ?? {};

@@ -70,6 +70,8 @@ export type Action =
       readonly viaWorkload?: true;
       /** An idle client of the load sends it instead. If none is idle, it is dropped. */
       readonly borrowsClient?: true;
+      /** A user has added it in a fork, so the stated results of other requests do not allow for it. */
+      readonly isAdded?: true;
     }
   | ({ readonly kind: 'burst' } & Burst)
   /** A client calls a program that speaks the Maelstrom protocol. */

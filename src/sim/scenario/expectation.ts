@@ -116,9 +116,11 @@ export const PROTOCOL_CHECKERS: readonly CheckerName[] = [
   ...WORKLOAD_NAMES,
 ];
 
-/** Checkers that work for an own node. They need neither versions nor a deadline of the built-in store. */
+/** Checkers that work for an own node. They need no versions. */
 export const OWN_NODE_CHECKERS: readonly CheckerName[] = [
   'all-answered',
+  'detector-accuracy',
+  'detector-completeness',
   'expected-reads',
   'expected-answers',
   'no-fabricated-value',

@@ -52,6 +52,11 @@ export function findOwnQuorums({ protocol }: Pick<Scenario, 'protocol'>): Quorum
   };
 }
 
+/** Whether the hosts run a solution of the course, without its store since the scenario has no requests. */
+export function refusesRequests({ protocol, workload, acts }: Scenario): boolean {
+  return protocol?.ownNode?.isSolution === true && !workload && acts.every(({ kind }) => kind !== 'request');
+}
+
 /** Whether the hosts run a key-value store that observers can look into: the built-in one, or an own node. */
 export function runsStore(scenario: Pick<Scenario, 'protocol' | 'system'>): boolean {
   return runsBuiltInStore(scenario) || scenario.protocol?.ownNode !== undefined;

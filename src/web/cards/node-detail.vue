@@ -1,12 +1,13 @@
 <script setup lang="ts">
 // The state of the selected node in the "nodes" tab: its membership table, ring, timers and records.
 
-import { ref, shallowRef, watch } from 'vue';
+import { computed, ref, shallowRef, watch } from 'vue';
 import { formatCount } from '../../base/lib/words.ts';
 import type { HostDetail } from '../../runner/report/session/simulator.ts';
 import { formatKey, formatValue } from '../../sim/trace/format/name.ts';
 import { usePlayer } from '../player/player.ts';
 import LegibleText from '../style/legible-text.vue';
+import { getOpinion } from '../world/world-state.ts';
 import MemberTable from './member-table.vue';
 
 const MAX_SHOWN_RECORDS = 200;
@@ -24,23 +25,35 @@ const section = ref<HTMLElement>();
 const retryCount = ref(0);
 let isLoading = false;
 
+/** Only the ends of ticks can be inspected. While the node has yet to change its members in this tick, the ring shows the previous one. */
+const shownTick = computed(() => {
+  const [{ timeline, times }, tick] = [player.branch, player.tick.value];
+  const row = timeline.rows.rowOf(player.selectedNode.value ?? -1);
+  if (row < 0 || tick === 0) return tick;
+  const [now, end] = [player.world.value, timeline.stateAt(times.eventsAt(tick + 1))];
+  const isSame = timeline.rows.ids.every(
+    (_, other) => getOpinion(now, row, other) === getOpinion(end, row, other),
+  );
+  return isSame ? tick : tick - 1;
+});
+
 /** Loads one state at a time, until it has caught up with the player. */
 async function load(): Promise<void> {
   if (player.selectedNode.value === undefined) detail.value = undefined;
   if (isLoading) return;
   isLoading = true;
   await new Promise((resolve) => setTimeout(resolve, INSPECT_DELAY_MS));
-  const [nodeId, tick, branch] = [player.selectedNode.value, player.tick.value, player.currentBranch.value];
+  const [nodeId, tick, branch] = [player.selectedNode.value, shownTick.value, player.currentBranch.value];
   try {
     const result = nodeId === undefined ? undefined : await player.query('inspectNode', nodeId, tick);
     const isSameNode = player.selectedNode.value === nodeId && player.currentBranch.value === branch;
     if (isSameNode) [detail.value, inspectedTick.value] = [result, tick];
-    if (!isSameNode || player.tick.value !== tick) retryCount.value += 1;
+    if (!isSameNode || shownTick.value !== tick) retryCount.value += 1;
   } finally {
     isLoading = false;
   }
 }
-watch([player.selectedNode, player.tick, player.currentBranch, retryCount], load, { immediate: true });
+watch([player.selectedNode, shownTick, player.currentBranch, retryCount], load, { immediate: true });
 
 /** The cards of the nodes can fill the panel. Only the panel scrolls, so a phone keeps the ring in view. */
 function scrollToDetail(): void {

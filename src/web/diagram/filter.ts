@@ -14,6 +14,12 @@ export const filter = {
   onlyPair: ref<readonly number[]>(),
 };
 
+/** What was searched in one testcase would hide the events of another. */
+export function clearSearch(): void {
+  filter.query.value = '';
+  filter.onlyNode.value = undefined;
+}
+
 /** Gossip and other periodic messages are hidden by default, because they outnumber the rest. */
 export function isShown({ label, family }: MessageGroup): boolean {
   return filter.isShownByLabel.get(label) ?? (family !== 'members' || filter.onlyPair.value !== undefined);

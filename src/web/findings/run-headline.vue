@@ -90,6 +90,9 @@ async function forkWithoutCause() {
       </template>
       <LegibleText v-else-if="!damage || outcome?.verdict !== 'holds'" :text="branch.survival" />
     </h1>
+    <p v-if="player.servedNode.value && !branch.playback.runsOwnNode" class="small moved">
+      This run has Orrery's built-in node, and not <LegibleText :text="player.servedNode.value" />.
+    </p>
     <p v-if="movedFaults" class="small moved" data-moved-faults><LegibleText :text="movedFaults" /></p>
     <div class="buttons">
       <button

@@ -11,6 +11,11 @@ export function fetchServedPage(query = ''): Promise<string | null> {
     .catch(() => null);
 }
 
+/** Returns the file of the own node, if `play` has one. */
+export async function fetchServedNode(): Promise<string | undefined> {
+  return new URLSearchParams((await fetchServedPage()) ?? '').get('protocol') ?? undefined;
+}
+
 /**
  * Returns the request for another seed. With `flags`, the text holds what one seed has drawn, and only `play` can draw anew.
  * @throws InvalidInput

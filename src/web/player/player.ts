@@ -35,6 +35,8 @@ export class Player {
   readonly runSource: RunSource;
   /** The open testcase and its seed, shared by all branches. */
   readonly request: ShallowRef<RunRequest | undefined> = shallowRef();
+  /** The file of the own node that `orrery play` serves, whether or not the open run has it. */
+  readonly servedNode = ref<string>();
   /** The original run, followed by its forks. */
   readonly branches: ShallowRef<readonly Branch[]> = shallowRef([]);
   readonly currentBranch: ShallowRef<Branch | undefined> = shallowRef();
@@ -155,6 +157,12 @@ export class Player {
       this.pauseAt(fault === undefined ? branch.forkedAt : fault.from + 1);
       this.selectFinding(this.selectedFinding.value);
     });
+  }
+
+  /** Opens a testcase that the user has chosen. The classic ones and those of the tutorial keep the own node. */
+  openFile(file: string, text: string): Promise<boolean> {
+    const protocol = /\.conf$|^own-node\//.test(file) ? this.servedNode.value : undefined;
+    return this.open({ file, text, protocol, seed: undefined, changes: [] });
   }
 
   /**

@@ -79,7 +79,9 @@ function openNodeMenu({ id, name, nodeState }: DrawnNode, anchor: { x: number; y
   const { branch } = props;
   const storeActions = [
     { label: 'Show its membership table', onSelect: () => emit('showMembers', id, branch) },
-    { label: 'Send it a request …', onSelect: () => requestDialog.value?.open(id) },
+    ...(branch.playback.refusesRequests
+      ? []
+      : [{ label: 'Send it a request …', onSelect: () => requestDialog.value?.open(id) }]),
   ];
   const actions = [...listNodeActions(player, branch, id, nodeState)];
   // They go between the change of viewpoint and the faults.

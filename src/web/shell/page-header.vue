@@ -21,13 +21,12 @@ const MAX_SEED = Number.MAX_SAFE_INTEGER;
 
 const { outcome } = player;
 const file = computed(() => player.request.value?.file ?? '');
-/** The file name as words, without its folder and extension. */
-const testcaseName = computed(() =>
-  file.value
-    .replace(/^.*\//, '')
-    .replace(/\.(conf|yaml)$/, '')
-    .replaceAll('-', ' '),
-);
+/** The file name as words, without its folder and extension, and the own node. */
+const testcaseName = computed(() => {
+  const words = file.value.replace(/^.*\/|\.(conf|yaml)$/g, '').replaceAll('-', ' ');
+  const node = player.currentBranch.value?.playback.runsOwnNode && player.servedNode.value;
+  return node ? `${words} with ${node.split('/').findLast(Boolean)}` : words;
+});
 
 /** Reruns the testcase with the entered seed, unless the browser finds it invalid and says so. */
 function changeSeed(event: Event) {

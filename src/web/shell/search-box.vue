@@ -36,7 +36,7 @@ interface SearchResult {
   readonly group: string;
   readonly text: string;
   readonly detail?: string;
-  /** For a testcase: its folder, such as `museum`, and whether it demonstrates a failure. */
+  /** For a testcase: its folder, such as `museum`, or else its file, and whether it demonstrates a failure. */
   readonly folder?: string;
   readonly isMeantToFail?: boolean;
   readonly onSelect: () => void;
@@ -51,7 +51,7 @@ const results = computed<readonly SearchResult[]>(() => {
       id: file,
       group: 'Testcases',
       text: title,
-      folder: file.split('/').slice(0, -1).join('/'),
+      folder: file.split('/').slice(0, -1).join('/') || file,
       isMeantToFail,
       onSelect: () => emit('run', file),
     })),

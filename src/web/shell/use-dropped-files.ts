@@ -20,7 +20,7 @@ export function useDroppedFiles(player: Player): Ref<boolean> {
         `${name} is a program, and the page runs no code that is dropped in; name it as protocol in a scenario, and start: npx orrery play SCENARIO`,
       );
     else if (isHistory(name, text)) await player.openHistory(name, text);
-    else await player.open({ file: addExtension(name, text), text, seed: undefined, changes: [] });
+    else await player.openFile(addExtension(name, text), text);
   }
 
   function handleDragOver(event: DragEvent): void {

@@ -1,4 +1,4 @@
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import type { RunScore } from '../../../src/cli/grade/score-solution.ts';
@@ -6,7 +6,7 @@ import { ORRERY_CACHE, temporaryFolder } from '../../cli/application.ts';
 import { follow } from '../../cli/follow.ts';
 import { LINUX, needs } from '../../needs.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
-import { writeSolution } from './solution-folder.ts';
+import { writeCompleteSolution } from './solution-folder.ts';
 
 // In series, so that the store is compiled once.
 const test = needs('c++', LINUX).serial;
@@ -16,8 +16,7 @@ const BUG_NAMES = readFileSync(join(STORE, 'MP2Node.h'), 'utf8').match(/(?<=^ {2
 
 function createProject(t: ExecutionContext, bug?: string) {
   const folder = temporaryFolder(t);
-  writeSolution(join(folder, 'mp2'), { without: ['Application.cpp'] });
-  cpSync(STORE, join(folder, 'mp2'), { recursive: true });
+  writeCompleteSolution(join(folder, 'mp2'));
   const seed = bug === undefined ? '1' : `${101 + BUG_NAMES.indexOf(bug)}`;
   const follows = (...args: readonly string[]) => follow(args, folder, { ORRERY_CACHE });
   const run = (...args: readonly string[]) => follows(...args, '--protocol', 'mp2', '--seed', seed);

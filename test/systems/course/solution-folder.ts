@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { repositoryRoot } from '../../tidy/repository.ts';
 
@@ -25,4 +25,11 @@ export function writeSolution(
     join(folder, 'Mistake.cpp'),
     `int chooseStorage() { return ${storage ?? 0}; }\nvoid makeMistake(int node, int tick) {\n${mistake}\n}\n`,
   );
+}
+
+/** Writes a solution that earns all points, except under the seeds from 101 on. Returns its folder. */
+export function writeCompleteSolution(folder: string): string {
+  writeSolution(folder, { without: ['Application.cpp'] });
+  cpSync(join(FRAMEWORK, '../complete-store'), folder, { recursive: true });
+  return folder;
 }

@@ -10,7 +10,6 @@ import { closeSimulation, openSimulation } from '../../../src/runner/run/simulat
 import { createRecorder } from '../../../src/runner/run/trace.ts';
 import { Launcher } from '../../../src/systems/process/launcher.ts';
 import { ShortageError } from '../../../src/systems/sandbox/tracer-error.ts';
-import { buildRequested } from '../../../src/tester/build-requested.ts';
 import { loadTestcase } from '../../../src/tester/load.ts';
 import { testcases } from '../../cli/application.ts';
 import { follow } from '../../cli/follow.ts';
@@ -39,15 +38,9 @@ async function becomesTrue(condition: () => boolean): Promise<boolean> {
 test('each boot has a process, which ends with its children when the run or a query of the player does', async (t) => {
   const folder = writeFolder(t, { 'node.py': formatNode(RECORD_PIDS) });
   const file = join(folder, 'small.yaml');
-  const { protocol } = loadTestcase(file, { protocol: join(folder, 'node.py') }).build(1);
-  const session = new Session((request) => buildRequested(request, protocol));
-  const { run } = session.open({
-    file,
-    text: SMALL_SCENARIO,
-    protocol: protocol?.file,
-    seed: 1,
-    changes: [],
-  });
+  const scenario = loadTestcase(file, { protocol: join(folder, 'node.py') }).build(1);
+  const session = new Session(() => scenario);
+  const { run } = session.open({ file, text: SMALL_SCENARIO, seed: 1, changes: [] });
   t.is(new Set(readPids(folder)).size, 6);
   t.is(session.getCopySamples(run).length, 50);
   t.is(session.getRecordCounts(run).ticks.length, 50);

@@ -1,6 +1,7 @@
 /** Parses a testcase, choosing the format by file extension: classic (`.conf`) or scenario (YAML or JSON). */
 
 import type { Baseline } from '../../../sim/scenario/baseline.ts';
+import type { ScenarioFile } from '../../../sim/scenario/file/scenario-fields.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { findSettingOfConfName, parseClassic } from '../../../store/course/conf/testcase.ts';
 import { buildVaried, type ClassicChanges } from '../../../store/course/conf/vary.ts';
@@ -13,6 +14,8 @@ export interface ParsedTestcase {
   readonly seed: number | undefined;
   /** The custom protocol's file, relative to the testcase. The caller must load it to run the scenarios. */
   readonly protocol?: string;
+  /** The defaults of `--protocol` and `--set`, which the caller must apply. */
+  readonly ownNode?: ScenarioFile['ownNode'];
   /** The command of an external program that the hosts run. Its paths are relative to the testcase. */
   readonly command?: string;
   /** Builds the scenario. `seed` defaults to the file's seed, or else `DEFAULT_SEED`. */

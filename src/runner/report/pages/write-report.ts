@@ -10,7 +10,7 @@ import { runsStore } from '../../../sim/scenario/own-node.ts';
 import { type FailureOdds, findDecisiveRise } from '../../explain/futures.ts';
 import type { Recording } from '../../explain/recording.ts';
 import type { Story } from '../../explain/story.ts';
-import { formatScenario } from '../../open/parse/format-scenario.ts';
+import { formatWithOwnNode } from '../../open/parse/format-scenario.ts';
 import { formatPathFromRun, formatProtocolFromRun } from '../../open/saved-run.ts';
 import type { Testcase } from '../../open/testcase.ts';
 import { withoutIdleRows } from '../../run/idle-rows.ts';
@@ -120,7 +120,7 @@ function createContent(report: RunReport, folder: string): ReportContent {
  */
 function toPlayerRun(recording: Recording, isReal: boolean): RecordedRun {
   const { scenario } = recording;
-  const scenarioText = isReal ? '' : formatScenario(scenario);
+  const scenarioText = isReal ? '' : formatWithOwnNode(scenario);
   const run = describeRecording(recording, scenarioText);
   if (isReal || !runsStore(scenario)) return run;
   const { keys } = run.playback;

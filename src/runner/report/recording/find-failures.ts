@@ -30,7 +30,7 @@ import { findClue, type StateStory, tellState } from './state-story.ts';
  * checker violations come first, then expected ones, lost keys, and failed operations.
  */
 export function findFailures(run: PlayedRun): readonly Finding[] {
-  if (run.error) return [toErrorFinding(run, run.error.message)];
+  if (run.error) return [toErrorFinding(run, run.error)];
   const wording = createWording(run.scenario);
   const violations = run.judged.rows.flatMap(
     (row, rowIndex) => toViolationFinding(run, row, rowIndex, wording) ?? [],
@@ -79,8 +79,11 @@ function findLostKeys(run: PlayedRun): readonly Finding[] {
 
 const MAX_EVENTS_BEFORE_ERROR = 20;
 
-function toErrorFinding({ scenario, events = [] }: PlayedRun, message: string): Finding {
-  const past = selectEventsBeforeError(scenario, events, MAX_EVENTS_BEFORE_ERROR);
+function toErrorFinding(
+  { scenario, events = [] }: PlayedRun,
+  { message, host }: NonNullable<PlayedRun['error']>,
+): Finding {
+  const past = selectEventsBeforeError(scenario, events, MAX_EVENTS_BEFORE_ERROR, host);
   const steps = past.map(
     (event): StoryLine => ({
       tick: event.tick,
@@ -90,7 +93,8 @@ function toErrorFinding({ scenario, events = [] }: PlayedRun, message: string): 
     }),
   );
   const key = past.findLast((event) => event.kind === 'requested')?.operation.key;
-  return toToldFinding(message, '', { key, lines: steps }, steps.at(-1));
+  const [what = '', ...details] = message.trim().split(/\s*\n\s*/);
+  return toToldFinding(what, details.join('; '), { key, lines: steps }, steps.at(-1));
 }
 
 /** Describes an own node's first impossible state, or else its first lost points. */

@@ -66,6 +66,8 @@ export interface OperationBar {
   readonly to: number;
   /** The request ID. In a fork, the same operation may have another one. */
   readonly request: number;
+  /** Set if a user has added the request in a fork. */
+  readonly isAdded?: true;
   /** Undefined for a request that the scenario scripts. */
   readonly client?: number | undefined;
   readonly key: string | undefined;
@@ -107,6 +109,8 @@ export interface Playback {
   readonly runsStore: boolean;
   /** An own node may use any hash, so only it can name the replicas of a key. */
   readonly runsOwnNode?: true;
+  /** Set for a solution of the course that runs only its membership protocol. */
+  readonly refusesRequests?: true;
   /** The kinds of an own node's messages, each with its code in `log.message`. */
   readonly messageKinds?: readonly (readonly [name: string, code: number])[];
   /** Whether the keys are checked as registers, which cannot be created, updated or deleted. */

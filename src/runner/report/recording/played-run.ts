@@ -2,7 +2,7 @@ import { catchError } from '../../../base/lib/attempt.ts';
 import { compareText } from '../../../base/lib/order.ts';
 import { tick } from '../../../base/model/time.ts';
 import { listHostNames } from '../../../sim/scenario/host-names.ts';
-import { runsStore } from '../../../sim/scenario/own-node.ts';
+import { refusesRequests, runsStore } from '../../../sim/scenario/own-node.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { RareEvent, TraceEvent } from '../../../sim/trace/event.ts';
 import { readFaultChange } from '../../../sim/trace/fault-periods.ts';
@@ -20,6 +20,7 @@ import { FREQUENT_EVENTS } from '../../run/event-kinds.ts';
 import { Judge, type JudgedRun } from '../../run/judge.ts';
 import { judgeClassic } from '../../run/judge-facts.ts';
 import { simulate } from '../../run/simulate.ts';
+import { listAddedRequests } from '../../run/stated-results.ts';
 import { getScenarioVerdict } from '../../run/verdict.ts';
 import { EventLogWriter, recodeMessages } from './event-log-writer.ts';
 import { listOperations } from './list-operations.ts';
@@ -41,7 +42,12 @@ export interface PlayedRun {
   readonly events: readonly TraceEvent[] | undefined;
   readonly trace: StoreTrace;
   /** Set if an error of the user's code has ended the run. A rerun must stop before `stopTick`. */
-  readonly error?: { readonly message: string; readonly stopTick: number; readonly hangs: boolean };
+  readonly error?: {
+    readonly message: string;
+    readonly host: number;
+    readonly stopTick: number;
+    readonly hangs: boolean;
+  };
   /** Returns the trace index of an event other than a packet or timer, or -1 if it is not from this run. */
   getEventIndex(event: RareEvent): number;
 }
@@ -133,7 +139,11 @@ class RunCollector {
       points: undefined,
       digest: '',
     });
-    return { ...run, scenario, error: { message: error.message, stopTick, hangs: kind === 'endless-loop' } };
+    return {
+      ...run,
+      scenario,
+      error: { message: error.message, host: origin.host, stopTick, hangs: kind === 'endless-loop' },
+    };
   }
 
   finish({ scenario, judged, points, digest }: Omit<Recording, 'events'>): PlayedRun {
@@ -158,6 +168,7 @@ class RunCollector {
       rows: isClassic ? [] : judged.rows.map(({ witness, ...row }) => ({ ...row, why: witness?.why ?? '' })),
     };
     const log = this.#log.finish();
+    const added = listAddedRequests(scenario);
     const playback: Playback = {
       outcome,
       worldEvents: this.#worldEvents,
@@ -165,7 +176,9 @@ class RunCollector {
       ring: createRingPlan(scenario),
       keys: [...this.#keys].sort(compareText),
       names: listHostNames(scenario),
-      operations: listOperations(this.#trace, getEventIndex),
+      operations: listOperations(this.#trace, getEventIndex).map((bar) =>
+        added.has(bar.request) ? { ...bar, isAdded: true } : bar,
+      ),
       stabilizations: listStabilizations(this.#trace, resolveSettings(scenario)).map(
         ({ event, lastTick, text }) => ({
           eventIndex: getEventIndex(event),
@@ -176,6 +189,7 @@ class RunCollector {
       ),
       hasRegisters: chooseHistoryModel(scenario) === 'register',
       runsStore: runsStore(scenario),
+      ...(refusesRequests(scenario) && { refusesRequests: true }),
       ...(scenario.protocol?.ownNode && {
         runsOwnNode: true,
         messageKinds: recodeMessages(log, this.#events),

@@ -6,7 +6,7 @@ import { judgeEvents } from '../../../check/judge-events.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../../sim/trace/event.ts';
 import type { Story } from '../../explain/story.ts';
-import { formatScenario } from '../../open/parse/format-scenario.ts';
+import { formatWithOwnNode } from '../../open/parse/format-scenario.ts';
 import { simulateHostState } from '../../run/host-state.ts';
 import { simulate } from '../../run/simulate.ts';
 import { describeEvent } from '../../run/trace.ts';
@@ -165,7 +165,7 @@ export class Session implements Simulator {
   }
 
   exportScenario(runId: number): string {
-    return formatScenario(this.#getRun(runId).scenario);
+    return formatWithOwnNode(this.#getRun(runId).scenario);
   }
 
   /** Calls `visitor` for the events in [from, to). Simulates again if they did not fit into memory. */

@@ -1,10 +1,12 @@
 import { join } from 'node:path';
 import test from 'ava';
+import { formatScenario } from '../../../../src/runner/open/parse/format-scenario.ts';
 import { readTestcase } from '../../../../src/runner/open/parse/testcase.ts';
 import { changeScenario } from '../../../../src/runner/report/recording/change-scenario.ts';
 import { playScenario } from '../../../../src/runner/report/recording/played-run.ts';
 import { loadTestcase } from '../../../../src/tester/load.ts';
 import { readScenarioFile } from '../../../../src/tester/scenario/read.ts';
+import { findFirstDifference } from '../../../../src/web/branches/branch.ts';
 import { testcases } from '../../../cli/application.ts';
 import { writeNode } from '../../../store/own/edited-node.ts';
 
@@ -25,6 +27,22 @@ test('a fork lasts until its last crash must have been noticed', (t) => {
   const { rows } = playScenario(changeScenario(scenario, [{ at: 699, crash: 'n1' }])).playback.outcome;
   // Each of the 8 survivors removes both nodes.
   t.regex(rows[0].seen, /^16 removals/);
+});
+
+test('a fork lasts until the copies of a late crash are restored', (t) => {
+  const scenario = loadTestcase(join(testcases, 'create.conf'), {}).build(1);
+  const { facts } = playScenario(changeScenario(scenario, [{ at: 690, crash: 'n1' }])).playback.outcome;
+  t.like(facts.figures, { crashes: 1, unnoticedCrashes: 0, unrepairedKeys: 0 });
+});
+
+test('a fault may follow heal, changes nothing before it, and is healed too', (t) => {
+  const text =
+    'title: a\nworkload: { operations: 5 }\nfaults: [{ at: 50, pause: n1 }]\nheal: 100\nconverge: 900\nexpect: { convergence: holds }';
+  const scenario = readScenarioFile(text, 'a.yaml').build(1);
+  const fork = changeScenario(scenario, [{ at: 990, crash: 'n2' }]);
+  const [before, after] = [scenario, fork].map((one) => playScenario(one).playback);
+  t.deepEqual([after.log.tick[findFirstDifference(before, after)], after.outcome.verdict], [990, 'holds']);
+  t.deepEqual(readScenarioFile(formatScenario(fork), 'a.yaml').build(1).acts, fork.acts);
 });
 
 test('the saved file of a fork can be forked again', (t) => {

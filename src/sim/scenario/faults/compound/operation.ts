@@ -49,6 +49,7 @@ export const operation = defineCompoundFault({
         ...(coordinator === 'any' ? {} : { by: coordinator }),
         ...(fields.workload && { viaWorkload: true }),
         ...(fields.borrow && { borrowsClient: true }),
+        ...(fields.added && { isAdded: true }),
       },
     ];
   },
@@ -101,6 +102,10 @@ function defineFields(kit: FieldKit) {
         'for services: send it as the workload does, by its adapter or its routes',
       ),
       borrow: optional(trueFlag, 'with workload: an idle client of the load sends it, or else nobody does'),
+      added: optional(
+        trueFlag,
+        'added in a fork: as a write, it makes later expect and answer of its key undecided',
+      ),
       request: optional(requestId, 'number of the operation, from 0'),
     }),
     checkFields,
@@ -177,6 +182,7 @@ export function toOperationFields(act: Extract<Act, { kind: 'request' }>): Reado
   if (by !== undefined) fields['by'] = `n${by}`;
   if (act.viaWorkload) fields['workload'] = true;
   if (act.borrowsClient) fields['borrow'] = true;
+  if (act.isAdded) fields['added'] = true;
   // A write's expected result merely repeats its value, so only reads and deletes need `expect`.
   if (writtenValue === null && (expectedResult !== null || expectsAbsent)) fields['expect'] = expectedResult;
   return { ...fields, ...act.expectedAnswer, request };
