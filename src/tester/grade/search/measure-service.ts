@@ -55,13 +55,12 @@ export function measureService(run: WatchedRun, trace: TraceIndex, isCalm: boole
   };
 }
 
-/** Joins the faults that overlap. A stalled disk only leads up to a power failure. */
+/** Joins the faults that overlap. */
 function listOutages(run: WatchedRun): readonly { readonly from: number; readonly to: number }[] {
   const servers = must(run.scenario.roundLimits, 'rounds').servers;
   const outages: { from: number; to: number }[] = [];
   for (const { condition, hosts, from, to: { tick: to } = { tick: Infinity } } of listPeriods(run)) {
-    if (condition === 'leading' || condition === 'stalled' || hosts.some((host) => !servers.includes(host)))
-      continue;
+    if (condition === 'leading' || hosts.some((host) => !servers.includes(host))) continue;
     // What the field `network` states is there from the start.
     if (hosts.length === 0 && from.tick === 0) continue;
     const last = outages.at(-1);

@@ -31,10 +31,10 @@ test('the deaths of all replicas of a key lose it unless the store restores its 
 
 test('a stalled disk returns in its row, and shows a store that never recovers from that', async (t) => {
   const text = formatStoreScenario({ env: 'SYNC: on' });
-  t.like(await runRow(t, 'disk', text, LOG_STORE), {
-    failures: [],
-    grade: { tested: { faults: { 'disk stall': 1 } } },
-  });
+  const sound = await runRow(t, 'disk', text, LOG_STORE);
+  t.like(sound, { failures: [], grade: { tested: { faults: { 'disk stall': 1 } } } });
+  const { turns, recoveryMs } = sound.grade.service;
+  t.true(turns > 0 && recoveryMs >= 0, 'the stall is measured');
   const readOnly = `let isSlow; ${LOG_STORE}`.replace(
     'if (process.env.SYNC) fs.fsyncSync(log);',
     "const start = Date.now(); if (isSlow) return 'error'; fs.fsync(log, () => { isSlow ||= Date.now() - start > 500; });",
