@@ -1,0 +1,72 @@
+/**
+ * A scenario that an earlier release has saved relies on the defaults of that release. They become stated fields when it
+ * is read, so that it goes on showing its failure, and so that no other code has to know of releases.
+ */
+
+import type { ScenarioFile } from './scenario-fields.ts';
+
+type Clients = NonNullable<ScenarioFile['clients']>;
+
+interface ChangedDefault {
+  /** The first release with today's default. */
+  readonly since: string;
+  /** Returns the sections with the old default, wherever the file states nothing else. */
+  readonly restore: (file: ScenarioFile) => Partial<ScenarioFile> | false | undefined;
+}
+
+const CHANGED_DEFAULTS: readonly ChangedDefault[] = [
+  { since: '0.6.0', restore: ({ baseline = false }) => ({ baseline }) },
+  {
+    since: '0.7.0',
+    restore: ({ workload }) =>
+      workload &&
+      !(workload.adapter ?? workload.command) && { workload: { connections: 'new', ...workload } },
+  },
+  {
+    since: '0.11.0',
+    restore: ({ clients }) =>
+      clients && {
+        clients: mapValues<Clients[keyof Clients]>(clients, (one) =>
+          'setup' in one && one.setup ? { ...one, setup: 'rerun' } : one,
+        ),
+      },
+  },
+  {
+    since: '0.12.0',
+    restore: ({ services = {}, workload }) =>
+      workload && {
+        services: mapValues(services, (one) => ('command' in one ? { processors: 1, ...one } : one)),
+      },
+  },
+];
+
+/** A scenario that was saved without shrinking states all of these, which nobody does by hand. */
+const SPELLED_OUT_FIELDS = ['profile', 'workload.retries', 'workload.singleWriter', 'workload.target'];
+
+export function migrateScenario(file: ScenarioFile): ScenarioFile {
+  const release = file.savedBy ?? guessRelease(file);
+  if (release === undefined || file.services === undefined) return file;
+  return CHANGED_DEFAULTS.filter(({ since }) => toNumber(release) < toNumber(since)).reduce(
+    (migrated, { restore }) => ({ ...migrated, ...restore(migrated) }),
+    file,
+  );
+}
+
+/** Before 0.8.0, a saved scenario had no `savedBy`. Returns the latest release that may have saved it, or nothing if a person wrote it. */
+function guessRelease({ finding, race, swarm, baseline, fieldsInFile }: ScenarioFile): string | undefined {
+  const isSpelledOut = !swarm && SPELLED_OUT_FIELDS.every((field) => fieldsInFile.includes(field));
+  if (isSpelledOut) return finding === undefined && fieldsInFile.includes('converge') ? '0.5.0' : '0.6.0';
+  if (typeof baseline === 'object' && baseline.responses && !baseline.responses.details) return '0.6.0';
+  return (finding ?? race?.schedule) && '0.7.0';
+}
+
+function toNumber(release: string): number {
+  return release.split('.').reduce((sum, part) => 1000 * sum + Number(part), 0);
+}
+
+function mapValues<Value>(
+  section: Readonly<Record<string, Value>>,
+  change: (value: Value) => Value,
+): Record<string, Value> {
+  return Object.fromEntries(Object.entries(section).map(([name, value]) => [name, change(value)]));
+}
