@@ -3,7 +3,6 @@ import { json } from 'node:stream/consumers';
 import { Worker } from 'node:worker_threads';
 import { must } from '../base/lib/assert.ts';
 import { EXIT } from '../base/os/exit-status.ts';
-import { readTestcaseText } from '../base/os/read-text.ts';
 import { runInMacrotask } from '../base/os/run-in-macrotask.ts';
 import { badUsage } from '../base/os/user-error.ts';
 import type { Testcase, TestcaseText } from '../runner/open/testcase.ts';
@@ -19,7 +18,7 @@ import { createExploreExecutor } from './explore/explore-tasks.ts';
 import { createGradeExecutor } from './grade/grade-tasks.ts';
 import { playSavedRun, type SavedRunTask } from './grade/saved-runs.ts';
 import { loadStore } from './grade/stores.ts';
-import { prepareTestcase } from './load.ts';
+import { loadTestcase, prepareTestcase } from './load.ts';
 import { createLocalExecutor } from './race/executors.ts';
 import { MEASURE_VARIABLE } from './services/load/measured-testcase.ts';
 import type { BaselineJob } from './workers/measure-baselines.ts';
@@ -68,9 +67,7 @@ function prepareJob(job: Job): TaskHandler {
     return createBatchRunner(createSeedRunner(testcases, job));
   }
   const load = (file: string): Testcase =>
-    job.search === 'grade'
-      ? loadStore(file).testcase
-      : prepareTestcase({ file, text: readTestcaseText(file) });
+    job.search === 'grade' ? loadStore(file).testcase : loadTestcase(file);
   const testcase =
     'file' in job
       ? load(job.file)

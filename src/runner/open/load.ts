@@ -12,7 +12,6 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { bundleProtocol } from '../../systems/protocol/load/bundle.ts';
 import { loadProgram } from '../../systems/protocol/load/load.ts';
 import { getVariation, isVaried, type Variation } from '../run/variation.ts';
-import { warnOfEarlierRelease } from './earlier-release.ts';
 import { findTestcases } from './find.ts';
 import { isUserError } from './internal-error.ts';
 import { prepareOwnNodeTestcase } from './own-node-testcase.ts';
@@ -58,8 +57,7 @@ export function createLoader(extension: FileExtension, prepareScenario: Loader['
     (isScenarioFile(source.file)
       ? prepareScenario(source, inProcessProtocol)
       : createTestcase(source, readClassic(source.text, source.file)));
-  const loadTestcase: Loader['loadTestcase'] = (file, flags = {}) =>
-    loadFile(prepareTestcase, extension, file, flags);
+  const loadTestcase: Loader['loadTestcase'] = (file, flags = {}) => loadFile(prepareTestcase, file, flags);
   return {
     loadTestcases: (paths, extensions = FOLDER_SCAN_EXTENSIONS, flags = {}) =>
       loadAll(findTestcases(paths, extensions), (file) => loadTestcase(file, flags)),
@@ -75,17 +73,9 @@ const OTHER_INPUTS = [
   { extensions: ['.rec'], kind: 'flight record', command: 'replay' },
 ];
 
-function loadFile(
-  prepare: Loader['prepareTestcase'],
-  extension: FileExtension,
-  file: string,
-  flags: Variation,
-): Testcase {
+function loadFile(prepare: Loader['prepareTestcase'], file: string, flags: Variation): Testcase {
   try {
-    const text = readTestcaseText(file);
-    const testcase = prepare({ file, text, ...getVariation(flags) });
-    warnOfEarlierRelease(file, text, extension);
-    return testcase;
+    return prepare({ file, text: readTestcaseText(file), ...getVariation(flags) });
   } catch (error) {
     // A classic testcase may have any extension, so the extension only counts once parsing has failed.
     const input = OTHER_INPUTS.find(({ extensions }) => extensions.includes(extname(file).toLowerCase()));
