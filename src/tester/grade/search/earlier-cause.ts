@@ -18,8 +18,6 @@ export interface EarlierFailure extends Readonly<Record<'situation' | 'checker' 
   readonly unneeded?: readonly string[] | undefined;
   /** The functions of the workload that must succeed in its saved runs. */
   readonly functions?: readonly string[] | undefined;
-  /** Another release may have given the same cause another ID, and its saved runs may take another course today. */
-  readonly ofOtherRelease?: boolean | undefined;
 }
 
 /** The next of a row's own runs, or a retest. It is planned when a worker becomes free. */
@@ -52,14 +50,12 @@ export type SavedRunAnswer =
 export const RUNS = { planned: 4, mixed: 16, unpromised: 2 };
 
 export function hasSameCause(earlier: EarlierFailure, now: RunFailure): boolean {
-  const { diagnosis, key, checker, ofOtherRelease } = earlier;
+  const { diagnosis, key, checker } = earlier;
   const [id, newId] = [diagnosis?.id ?? checker, now.diagnosis?.id];
   // These two differ only in whether a rerun was made.
   const areUnrestored = [id, newId].every((one) => one === 'unrestored' || one === 'change-lost');
   if (id === newId || areUnrestored || hasShortKey(now, id)) return true;
-  if (!ofOtherRelease) return false;
-  // A cause that has been split keeps its ID before a colon.
-  return [now.key, ...now.releasedKeys.slice(1)].includes(key) || newId?.startsWith(`${id}:`) === true;
+  return diagnosis === undefined && [now.key, ...now.releasedKeys.slice(1)].includes(key);
 }
 
 export class EarlierCause {
@@ -113,7 +109,6 @@ export class EarlierCause {
         ({ place, form, gap }) =>
           gap && form && form !== 'reseeded' && !this.#hasPassed(place, form) && place.earlier.promised,
       ) ?? {};
-    if (gap?.id === 'release') return gap.reason;
     if (place && gap)
       return `in a retest, ${gap.reason}; change that, or delete ${place.earlier.file} if its faults no longer apply`;
     const open = this.#mainRuns.find((run) => run.gap)?.gap;
@@ -265,7 +260,7 @@ function judgeSavedRun(
 
 /** Says why a run does not show that a failure is gone. */
 function findGap(
-  { checker, promised, unneeded = [], functions = [], ofOtherRelease, file }: EarlierFailure,
+  { checker, promised, unneeded = [], functions = [] }: EarlierFailure,
   { grade, failures }: PlayedRun,
   purpose: Purpose,
 ): Gap | undefined {
@@ -274,10 +269,6 @@ function findGap(
   const isMild = promised && own.length > 0 && own.every(({ breaksPromise }) => !breaksPromise);
   if ((own.length > 0 || grade.failed.includes(checker)) && !isMild)
     return { kind: 'evidence', id: checker, reason: `the checker ${checker} has failed` };
-  if (purpose === 'saved' && promised && ofOtherRelease) {
-    const reason = `an earlier release saved it, so a pass shows no fix; delete ${file} once the bug is fixed`;
-    return { kind: 'evidence', id: 'release', reason };
-  }
   const isNeeded = ({ kind, id }: Gap): boolean =>
     purpose !== 'saved' || (kind === 'function' ? functions.includes(id) : !unneeded.includes(id));
   return listGaps(grade, purpose, (one) => one === checker).find(isNeeded);

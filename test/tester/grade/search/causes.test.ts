@@ -103,7 +103,7 @@ test.serial(
       await run('grade a.yaml --rows crash-all --seeds 1'),
       /run all promised rows with: .* --rows promised .* status 0/,
     );
-    t.deepEqual(readFindings().stores[0].failures, [{ ...other, ofOtherRelease: true }]);
+    t.deepEqual(readFindings().stores[0].failures, [other]);
     const [, command] = /check each fix with: .*?(grade .* --rows promised .* --from 3) status 1/.exec(said);
     t.regex(await run(command), /passed: no promise .*index.html status 0/);
   },

@@ -168,17 +168,17 @@ test('a run that has tested nothing is no clean run', async (t) => {
     t.like(await regrade([[found('full')]], { full }), { unseen: [{ runs: 0 }] });
 });
 
-test('an equal key, an older key and a split cause match only across releases', (t) => {
+test('only a finding without a diagnosis is matched by its key, or by an older one', (t) => {
   const now = { ...loss('convergence:lost'), releasedKeys: ['', 'old'] };
-  for (const earlier of [
+  const earlier = [
     loss(),
-    { key: 'old', checker: now.checker },
     { ...loss('convergence'), key: 'other' },
-  ])
-    t.deepEqual(
-      [hasSameCause(earlier, now), hasSameCause({ ...earlier, ofOtherRelease: true }, now)],
-      [false, true],
-    );
+    ...[now.key, 'old', 'other'].map((key) => ({ key, checker: now.checker })),
+  ];
+  t.deepEqual(
+    earlier.map((one) => hasSameCause(one, now)),
+    [false, false, true, true, false],
+  );
 });
 
 const FAILED_ACTION = {
@@ -333,13 +333,4 @@ test('a finding that its retest saves anew may have the gaps that it had', async
     findings.map(({ unneeded }) => unneeded),
     [['preempt']],
   );
-});
-
-test('a finding of another release is not cleared by a pass of its saved faults', async (t) => {
-  for (const ofOtherRelease of [false, true]) {
-    const cause = new EarlierCause([found('kill', { ofOtherRelease })]);
-    const { verdict, unseen } = await regrade([], {}, { earlier: [cause] });
-    t.deepEqual([verdict, unseen[0].runs], ['passed', ofOtherRelease ? 0 : 4]);
-    t.is(cause.mayBeDropped(cause.places[0], true), !ofOtherRelease);
-  }
 });
