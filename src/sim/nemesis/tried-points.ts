@@ -1,5 +1,6 @@
 /** What has been tried at each crash point, and what is left for the next run of a row. */
 
+import type { RoundLimits } from '../scenario/rounds/limits.ts';
 import type { CrashPoint } from '../scenario/rounds/scripts.ts';
 import { type CrashForm, PLAIN_STATES, type PointCall } from '../trace/crash-form.ts';
 
@@ -66,6 +67,16 @@ export function isTried(point: CrashPoint): boolean {
   return point.tried.includes('kill') || listOpenForms(point, 'crash').length === 0;
 }
 
+/** Whether no host has been ended there. */
+export function isMissed({ tried, crashCount }: CrashPoint): boolean {
+  return tried.length === 0 && crashCount === 0;
+}
+
+/** Returns the ticks before the next attempt at a point of rare work. None is made once they exceed `recovery`. */
+export function getPause({ missCount = 0 }: CrashPoint, { failoverTicks }: RoundLimits): number {
+  return missCount === 0 ? 0 : failoverTicks * 2 ** (missCount - 1);
+}
+
 /** Returns the renames, unlinks and truncations that have had no crash after any change. A recovery does not stand in for the load. */
 export function listUrgentPoints(points: readonly CrashPoint[]): readonly CrashPoint[] {
   const tried = points.filter((point) => isDangerous(point) && point.tried.length > 0);
@@ -103,6 +114,7 @@ export function mergeCrashPoints(points: readonly CrashPoint[]): readonly CrashP
       crashCount: Math.max(known.crashCount, point.crashCount),
       tried: [...new Set([...known.tried, ...point.tried])],
       hasStoppedAll: known.hasStoppedAll || point.hasStoppedAll,
+      ...(point.missCount && { missCount: Math.max(known.missCount ?? 0, point.missCount) }),
     });
   }
   return [...merged.values()];

@@ -60,7 +60,7 @@ ${rest}`;
 
 /**
  * Returns what was played, and the acknowledgements. Only the faults of scripts take effect. `disk` can have the `loss` that
- * a power failure reports, `startPoints`, `compactionWrites`, and `sharesBlocks` if all writes go to one block.
+ * a power failure reports, `startPoints`, `compactionWrites`, `sharesBlocks` if all writes go to one block, and `operate` for an action.
  */
 export function playMock(scenario, disk = {}) {
   return findScripts(scenario)
@@ -114,6 +114,7 @@ class MockCluster {
 
   apply(act) {
     if (act.kind === 'request') this.request(act);
+    if (act.kind === 'action') this.operate?.(this);
     if (act.kind === 'crash-at') this.trap = act;
     if (act.linkFault) this.emit({ kind: 'fault-installed', groups: act.linkFault.groups });
     for (const host of this.listVictims(act)) {

@@ -1,7 +1,7 @@
 /**
  * Crashes around work that no load brings about: an operator's action, or a slow timer. The first run for an action lists
  * its points, repeats it while a peer is down, and then restarts both hosts. Each later run brings the work about again
- * for each crash.
+ * for each crash. A store that has just restarted may put the work off, so a missed point is tried again after growing pauses.
  */
 
 import { must } from '../../../base/lib/assert.ts';
@@ -11,7 +11,7 @@ import type { CrashPoint, RareWork, Round, Step } from '../../scenario/rounds/sc
 import type { Context, Ticks } from '../context.ts';
 import type { Plan, Stage } from '../generator.ts';
 import { createRanking } from '../next-crash.ts';
-import { listOpenForms } from '../tried-points.ts';
+import { getPause, isDangerous, listOpenForms } from '../tried-points.ts';
 import { PointCrasher } from './point-crasher.ts';
 
 const WRITES_BEFORE_WORK = 16;
@@ -40,23 +40,32 @@ function listPeers(host: number, { groups }: RoundLimits): readonly number[] {
   return groups.find(({ members }) => members.includes(host))?.members.filter((peer) => peer !== host) ?? [];
 }
 
-export function planRareWork({ kind, action, ticks }: RareWork, { limits, crashPoints = [] }: Plan): Step {
+export function planRareWork(
+  { kind, action, ticks }: RareWork,
+  { limits, recoveryTicks, crashPoints = [] }: Plan,
+): Step {
   const { keepsMajority, exposed, failoverTicks } = limits;
   const open = crashPoints.flatMap((point) =>
     listOpenForms(point, kind)
       .slice(0, 2)
       .map(() => point),
   );
-  const waits = open.slice(0, MAX_CRASHES).map(({ waitTicks = 0 }) => extendWait(waitTicks, limits));
+  const waits = open
+    .filter((point) => getPause(point, limits) <= recoveryTicks)
+    .slice(0, MAX_CRASHES)
+    .map((point) => getPause(point, limits) + extendWait(point.waitTicks ?? 0, limits));
+  // Only a run after a miss pays for pauses. All those of one point take less than twice the longest.
+  const retryTicks = open.some(({ missCount }) => missCount) ? 2 * recoveryTicks : 0;
   const waitTicks = Math.min(
     MAX_WAIT_TICKS,
-    waits.reduce((sum, wait) => sum + wait, 0),
+    waits.reduce((sum, wait) => sum + wait, retryTicks),
   );
   const restFailovers = (waits.length + 2) * (keepsMajority ? RECOVERY_FAILOVERS + 1 : 1.5);
   const isListing = action !== undefined && crashPoints.length === 0;
   const hasOutage = isListing && listPeers(action.host, limits).length > 0;
-  const outageFailovers = AWAY_FAILOVERS + (keepsMajority ? 2 : 1) * (RECOVERY_FAILOVERS + 1);
-  const workTicks = (hasOutage ? 4 : isListing ? 2 : 1) * extendWait(ticks, limits);
+  const outageFailovers =
+    AWAY_FAILOVERS + recoveryTicks / failoverTicks + (keepsMajority ? 2 : 1) * (RECOVERY_FAILOVERS + 1);
+  const workTicks = (isListing ? 2 : 1) * extendWait(ticks, limits);
   const victim = action && exposed.includes(action.host) ? action.host : 'leader';
   return {
     kind,
@@ -80,12 +89,14 @@ class RareWorkSearch {
   readonly #crasher: PointCrasher;
   readonly #round: Round;
   readonly #work: RareWork;
+  readonly #recoveryTicks: number;
   /** Where the action has last succeeded. */
   #host: number;
 
   constructor(crasher: PointCrasher, round: Round) {
     [this.#crasher, this.#round] = [crasher, round];
     this.#work = must(crasher.stage.context.limits.scripts?.row?.rare, 'rare work');
+    this.#recoveryTicks = must(crasher.stage.context.scenario.recoveryTicks, 'a time for recovery');
     this.#host = this.#work.action?.host ?? 0;
   }
 
@@ -129,17 +140,18 @@ class RareWorkSearch {
       yield* context.wait(until, hasFailed);
       if (hasFailed()) continue;
       this.#host = host;
-      // No later run could reach what only the first action does, such as creating a folder.
+      // No later run could reach what only the first action does, such as creating a folder. But a store may also
+      // put off a second compaction, so what can destroy data stays listed.
       const repeated = crashPoints.listPassedSince(startTick);
       for (const point of crashPoints.isContinued ? [] : crashPoints.listRarePoints())
-        if (!repeated.includes(point)) crashPoints.dropRarePoint(point);
+        if (!repeated.includes(point) && !isDangerous(point)) crashPoints.dropRarePoint(point);
       break;
     }
     for (const [name, { firstTick }] of crashPoints.isContinued ? [] : crashPoints.passes)
       if (!known.has(name)) must(crashPoints.points.get(name), 'a point').waitTicks = firstTick - startTick;
   }
 
-  /** Runs the action while a peer is down, and lets that peer catch up. Returns the peer, if one may fail. */
+  /** Keeps a peer away until the action has ended, and lets it catch up. Returns the peer, if one may fail. */
   *#workWithoutPeer(): Ticks<readonly number[]> {
     const { context, nemesis, lastTick } = this.#crasher.stage;
     const { limits } = context;
@@ -149,28 +161,32 @@ class RareWorkSearch {
     const leader = context.findLeader([this.#host, ...others]);
     const peer = others.findLast((host) => host !== leader) ?? leader;
     const startTick = context.tick + AWAY_FAILOVERS * limits.failoverTicks;
-    const backTick = startTick + 2 * extendWait(this.#work.ticks, limits);
+    const deadline = startTick + this.#recoveryTicks;
     context.lacksActionInOutage = true;
-    if (!nemesis.inject({ kind: this.#round.kind, loses: 'all' }, [peer], backTick)) return [];
+    const outage = nemesis.inject({ kind: this.#round.kind, loses: 'all' }, [peer], deadline);
+    if (!outage) return [];
     yield* context.wait(startTick);
     for (const host of [this.#host, ...others.filter((other) => other !== peer)]) {
       this.#startAction(host);
       yield;
       yield* context.wait(
-        backTick - 1,
+        deadline - 1,
         () => hasActionEnded(context, 'succeeded') || hasActionEnded(context, 'failed'),
       );
       context.lacksActionInOutage = !hasActionEnded(context, 'succeeded');
       if (!hasActionEnded(context, 'failed')) break;
     }
-    yield* context.wait(Math.min(lastTick, backTick + RECOVERY_FAILOVERS * limits.failoverTicks + 1));
+    // What the action has set off may still be on its way to the peer.
+    yield* context.wait(Math.min(deadline, context.tick + limits.failoverTicks));
+    nemesis.end(outage);
+    yield* context.wait(Math.min(lastTick, context.tick + RECOVERY_FAILOVERS * limits.failoverTicks + 1));
     return [peer];
   }
 
   *#tryPoints(): Ticks {
     const { stage } = this.#crasher;
     const { context, crashPoints, lastTick } = stage;
-    const [{ kind }, missed] = [this.#round, new Set<CrashPoint>()];
+    const [{ kind }, { limits }] = [this.#round, context];
     for (;;) {
       yield* this.#write();
       const points = crashPoints.listRarePoints();
@@ -178,20 +194,23 @@ class RareWorkSearch {
       const open = points.filter(
         (point) =>
           listOpenForms(point, kind).length > 0 &&
-          !missed.has(point) &&
-          context.tick + extendWait(point.waitTicks ?? 0, context.limits) < lastTick,
+          getPause(point, limits) <= this.#recoveryTicks &&
+          context.tick + getPause(point, limits) + extendWait(point.waitTicks ?? 0, limits) < lastTick,
       );
-      const [first] = open.toSorted((a, b) => rank(a) - rank(b));
+      const compare = (a: CrashPoint, b: CrashPoint): number =>
+        getPause(a, limits) - getPause(b, limits) || rank(a) - rank(b);
+      const [first] = open.toSorted(compare);
       const [form] = first ? listOpenForms(first, kind) : [];
       if (!first || !form) return;
-      const aims = open.filter((one) => rank(one) === rank(first) && listOpenForms(one, kind)[0] === form);
+      const aims = open.filter((one) => compare(one, first) === 0 && listOpenForms(one, kind)[0] === form);
+      yield* context.wait(context.tick + getPause(first, limits));
       this.#startAction();
       const names = aims.map(({ name }) => name);
-      const isHit = yield* this.#crasher.try(names, form, extendWait(findLongestWait(aims), context.limits));
+      const isHit = yield* this.#crasher.try(names, form, extendWait(findLongestWait(aims), limits));
       // Where only one host may fail, another may do the work, such as the leader to which it is forwarded.
       const [worker] = names.flatMap((name) => crashPoints.lastHosts.get(name) ?? []);
       if (!isHit && worker && !stage.hosts.includes(worker)) stage.hosts = [worker];
-      else for (const aim of isHit ? [] : aims) missed.add(aim);
+      else for (const aim of isHit ? [] : aims) aim.missCount = (aim.missCount ?? 0) + 1;
       this.#crasher.acceptWeak(() => true);
     }
   }
