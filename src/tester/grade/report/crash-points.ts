@@ -3,6 +3,7 @@
 import { formatCount, joinWithAnd } from '../../../base/lib/words.ts';
 import {
   isDangerous,
+  isMissed,
   isTearable,
   isTried,
   listCalls,
@@ -11,14 +12,15 @@ import {
 } from '../../../sim/nemesis/tried-points.ts';
 import type { Baseline } from '../../../sim/scenario/baseline.ts';
 import type { CrashPoint } from '../../../sim/scenario/rounds/scripts.ts';
-import { CRASH_KINDS, listRarePoints } from '../search/rare-runs.ts';
-import type { Row } from '../search/row.ts';
+import { CRASH_KINDS, listRarePoints, type Row } from '../search/row.ts';
 
 export interface CrashPointReport {
   readonly tried: readonly string[];
   /** Those of the tried points at which only some of the hosts that pass them had stopped. */
   readonly partial: readonly string[];
   readonly untried: readonly string[];
+  /** Those of the untried points at which no host was ended at all. */
+  readonly missed: readonly string[];
   /** Those of the untried points whose rename, unlink or truncation has not been tested at any other point either. */
   readonly urgent: readonly string[];
   /** The same without the previous changes. A call is tried after one crash at any of its points. */
@@ -31,7 +33,7 @@ const MAX_NAMES = 3;
 const VERBS = { kill: 'are killed', crash: 'lose power' };
 
 export function reportCrashPoints(row: Row): CrashPointReport | undefined {
-  const points = listSearches(row).flatMap((search) => search.points);
+  const points = row.listedPoints;
   const listNames = (some: readonly CrashPoint[]): readonly string[] => [
     ...new Set(some.map(({ name }) => name)),
   ];
@@ -42,6 +44,7 @@ export function reportCrashPoints(row: Row): CrashPointReport | undefined {
     tried: listNames(tried),
     partial: listNames(tried.filter((point) => !point.hasStoppedAll)),
     untried,
+    missed: listNames(points.filter(isMissed)),
     urgent: listNames(listSearches(row).flatMap((search) => listUrgentPoints(search.points))),
     calls: listCalls(points),
   };
@@ -99,7 +102,7 @@ export function describeCrashPoints(rows: readonly Row[], baseline: Baseline | u
 
 /** A point that any row counts needs no further word. */
 function describeUnrepeated(rows: readonly Row[]): readonly string[] {
-  const counted = new Set(rows.flatMap(listSearches).flatMap(({ points }) => points.map(({ name }) => name)));
+  const counted = new Set(rows.flatMap(({ listedPoints }) => listedPoints.map(({ name }) => name)));
   return rows.flatMap(({ runs, situation: { title } }) => {
     const names = [...new Set(runs.flatMap(({ rare }) => rare?.unrepeated ?? []))];
     const points = joinSome(
@@ -116,7 +119,7 @@ function joinSome(names: readonly string[], rest: string): string {
 
 function describeGaps(rows: readonly Row[]): readonly string[] {
   const hasShutDown = rows.some(({ runs }) => runs.some((run) => run.hasShutDown));
-  const points = rows.flatMap(listSearches).flatMap((search) => search.points);
+  const points = rows.flatMap(({ listedPoints }) => listedPoints);
   const hasCompacted = points.some((one) => isDangerous(one) && !one.isOfRecovery && !one.isOfShutdown);
   const untorn = joinSome(listUntearableLogs(points), 'other files');
   return [

@@ -3,13 +3,12 @@
 import { must } from '../../../base/lib/assert.ts';
 import type { Hits } from '../../../sim/nemesis/interpreter.ts';
 import type { RoundChoice } from '../../../sim/nemesis/plan/expand.ts';
-import { listCalls, mergeCrashPoints } from '../../../sim/nemesis/tried-points.ts';
+import { getPause, isMissed, listCalls } from '../../../sim/nemesis/tried-points.ts';
 import type { RoundLimits } from '../../../sim/scenario/rounds/limits.ts';
 import type { CrashPoint, RareWork, RowRun } from '../../../sim/scenario/rounds/scripts.ts';
 import type { Timers } from '../../services/baseline/find-timers.ts';
-import type { Row } from './row.ts';
+import { CRASH_KINDS, listRarePoints, type Row } from './row.ts';
 
-export const CRASH_KINDS = ['kill', 'crash'] as const;
 /** These keep a peer away during an action, if no crash may. */
 const ABSENCE_KINDS = ['partition', 'pause'] as const;
 /** A row goes on with each kind of crash up to this run, while a call is untried. */
@@ -18,11 +17,6 @@ const MAX_RUNS = 3;
 /** Whether the row would crash the hosts at the points of their timers. */
 export function needsTimers(row: Row): boolean {
   return row.situation.shortRun !== undefined && !row.situation.obstacle && !row.hasFailed;
-}
-
-/** Returns the points of rare work at which the row has tried this kind of crash, or was to. */
-export function listRarePoints({ runs }: Pick<Row, 'runs'>, kind: RareWork['kind']): readonly CrashPoint[] {
-  return mergeCrashPoints(runs.flatMap(({ rare }) => (rare?.kind === kind ? rare.points : [])));
 }
 
 /** Returns what a run reports that has tried none of its points. */
@@ -38,6 +32,7 @@ export function planRareRun(
   timers: Timers | undefined,
 ): RoundChoice | undefined {
   const { name, choice, hasQuickAction } = row.situation;
+  const { recoveryTicks = 0 } = row.scenario;
   if (!choice || row.hasFailed) return undefined;
   const plan = (rare: RareWork, crashPoints: readonly CrashPoint[]): RoundChoice => ({
     ...choice,
@@ -61,13 +56,16 @@ export function planRareRun(
   }
   const usual = new Set([...row.sharedPoints, ...row.crashPoints].map((point) => point.name));
   const found = must(work ? listing : timers, 'points').points.filter((point) => !usual.has(point.name));
+  const mayRetry = (point: CrashPoint): boolean =>
+    isMissed(point) && point.missCount !== undefined && getPause(point, limits) <= recoveryTicks;
   for (const kind of kinds) {
     const runs = row.runs.filter(({ rare }) => rare?.kind === kind);
     const points = runs.length === 0 ? found : listRarePoints(row, kind);
     const { tried, untried } = listCalls(points);
     const hasProgress =
       tried.length > listCalls(listRarePoints({ runs: runs.slice(0, -1) }, kind)).tried.length;
-    if (untried.length === 0 || runs.length >= MAX_RUNS || (runs.length > 0 && !hasProgress)) continue;
+    const isDue = runs.length === 0 || hasProgress || points.some(mayRetry);
+    if (untried.length === 0 || runs.length >= MAX_RUNS || !isDue) continue;
     const ticks = Math.max(work?.ticks ?? 0, ...points.map(({ waitTicks = 0 }) => waitTicks));
     return plan({ ...work, kind, ticks }, points);
   }

@@ -12,7 +12,7 @@ import {
   needsOtherLoad,
 } from '../../../sim/nemesis/tried-points.ts';
 import { isUnchecked } from '../../../sim/scenario/promises.ts';
-import type { CrashPoint } from '../../../sim/scenario/rounds/scripts.ts';
+import type { CrashPoint, RareWork } from '../../../sim/scenario/rounds/scripts.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import type { Column } from './checks.ts';
 import { COLUMNS, findColumn, getReadChecker, listModels } from './checks.ts';
@@ -22,6 +22,7 @@ import type { RowFailure, RunFailure, SavedFailure } from './run-failure.ts';
 import type { Situation } from './situations.ts';
 import { isPromisedColumn, judgeCell, type RowCell } from './verdicts.ts';
 
+export const CRASH_KINDS = ['kill', 'crash'] as const;
 /** A row that has tested too little gets up to so many runs. */
 const MAX_RUNS = { promised: 6, other: 2 };
 /** A promised row goes on with its crash points up to this run. */
@@ -75,6 +76,11 @@ export class Row {
   get crashPoints(): readonly CrashPoint[] {
     const own = this.runs.flatMap(({ crashPoints = [] }) => crashPoints);
     return own.length === 0 ? [] : mergeCrashPoints([...own, ...this.sharedPoints]);
+  }
+
+  /** Those of its load, and those of an action or of timers, once for each kind of crash. */
+  get listedPoints(): readonly CrashPoint[] {
+    return [...this.crashPoints, ...CRASH_KINDS.flatMap((kind) => listRarePoints(this, kind))];
   }
 
   /** The points with which the next run goes on, if the last run has made progress, or another load may reach an urgent one. */
@@ -246,6 +252,11 @@ export class Row {
   getCell(column: Column): RowCell {
     return judgeCell(this, column);
   }
+}
+
+/** Returns the points of rare work at which the row has tried this kind of crash, or was to. */
+export function listRarePoints({ runs }: Pick<Row, 'runs'>, kind: RareWork['kind']): readonly CrashPoint[] {
+  return mergeCrashPoints(runs.flatMap(({ rare }) => (rare?.kind === kind ? rare.points : [])));
 }
 
 function spoilsRow({ column }: RowFailure): boolean {

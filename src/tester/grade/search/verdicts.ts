@@ -4,7 +4,8 @@
  * 1. `unchecked`, if the row does not apply to the store.
  * 2. `failed`, if the column has a failure in this row, in the row without faults, or in a mixture of only this fault.
  * 3. `undecided`, if a checker was undecided in some run, if each run has a gap (see `gaps.ts`), or if the runs together
- *    have hit too few hosts or read back too few writes. A row without a star that has ended at a loss gets `unchecked` instead.
+ *    have hit too few hosts, reached none of their crash points, or read back too few writes. A row without a star that
+ *    has ended at a loss gets `unchecked` instead.
  * 4. `unchecked`, if the runs could not have shown such a failure: see `isBlind`.
  * 5. `passed`.
  *
@@ -19,7 +20,9 @@ import { assert } from '../../../base/lib/assert.ts';
 import { formatCount } from '../../../base/lib/words.ts';
 import type { Coverage } from '../../../runner/run/recovery/coverage.ts';
 import { BUSY } from '../../../sim/nemesis/catalogue.ts';
+import { isMissed } from '../../../sim/nemesis/tried-points.ts';
 import { RECOVERY_CHECKERS } from '../../../sim/scenario/expectation.ts';
+import type { CrashPoint } from '../../../sim/scenario/rounds/scripts.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { type Column, findColumn, findPromise, getReadChecker } from './checks.ts';
 import { listGaps } from './gaps.ts';
@@ -49,6 +52,7 @@ interface RowFacts {
   readonly failures: readonly RowFailure[];
   readonly cells: readonly RowCell[];
   readonly tested: Coverage | undefined;
+  readonly listedPoints: readonly CrashPoint[];
   readonly hasPassedShortRun: boolean;
   readonly hasUndecidedRun: boolean;
   readonly hasKeptLeader: boolean;
@@ -118,6 +122,9 @@ function findReason(row: RowFacts, column: Column): string | undefined {
   if (gaps.every(({ length }) => length > 0)) return gaps[0]?.[0]?.reason;
 
   if (row.lacksActionBeforeCrash) return 'the action has not succeeded in any run with a crash';
+  const { listedPoints } = row;
+  if (listedPoints[0] && listedPoints.every(isMissed))
+    return `none of its crash points was reached again, such as \`${listedPoints[0].name}\`; let the store do that work each time, or raise recovery`;
   const { minRuns = 1, hostCount = 0 } = situation;
   const hitCount = new Set(runs.flatMap(({ hitHosts = [] }) => hitHosts)).size;
   if (hitCount < hostCount) return `only ${hitCount} of ${hostCount} hosts were hit`;

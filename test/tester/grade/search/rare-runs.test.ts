@@ -2,6 +2,7 @@
 
 import test from 'ava';
 import { createCrashPoint } from '../../../../src/sim/nemesis/tried-points.ts';
+import { createGrid, summarizeRow } from '../../../../src/tester/grade/report/grid.ts';
 import { describeVerdict } from '../../../../src/tester/grade/report/sentences.ts';
 import { toCall } from '../../../sim/nemesis/mock-cluster.ts';
 import { failure, grade, LOST } from './mock-grading.ts';
@@ -43,6 +44,46 @@ test('an action gets one kill, and then each promised crash until every call is 
     /hosts lose power; 0 of 2 crash points were tried;.*; 2 of 2 file calls had a crash$/m,
   );
   t.deepEqual(row['action-compact'].crashPoints.calls, { tried: ['truncate log', 'sync log'], untried: [] });
+});
+
+/** No run reaches the first `count` points, and each adds so many misses to them. */
+function missPoints(count, misses) {
+  return ({ choice: { plan } }) => {
+    if (!plan.rare) return { action: ACTION };
+    if (plan.crashPoints.length === 0) return { rare: { points: POINTS }, action: ACTION };
+    const points = plan.crashPoints.map((point, index) =>
+      index < count
+        ? { ...point, missCount: (point.missCount ?? 0) + misses }
+        : { ...point, tried: ['kill'] },
+    );
+    return { rare: { kind: plan.rare.kind, points } };
+  };
+}
+
+test('a row that reaches none of its points goes on while a longer pause is left, and is then undecided', async (t) => {
+  for (const [misses, runCount] of [
+    [1, 3],
+    [20, 1],
+  ]) {
+    const results = { 'action-compact': missPoints(2, misses) };
+    const { verdict, row, grading } = await gradeAction('faults: [kill]', { results });
+    const { runs } = grading.rows.find(({ situation }) => situation.name === 'action-compact');
+    t.deepEqual([verdict, runs.filter(({ rare }) => rare?.kind).length], ['undecided', runCount]);
+    t.regex(row['action-compact'].cells.writes.reason, /none of its crash points .* `truncate log after a`/);
+  }
+});
+
+test('a row that reaches none of the points of its load is undecided', async (t) => {
+  const { verdict, row } = await grade({ 'kill-all': { crashPoints: POINTS } }, { swarm: 'faults: [kill]' });
+  t.deepEqual([verdict, row['kill-all'].cells.writes.verdict], ['undecided', 'undecided']);
+});
+
+test('a row that misses some points passes, and its cell has their number', async (t) => {
+  const table = await gradeAction('faults: [kill]', { results: { 'action-compact': missPoints(1, 20) } });
+  t.is(table.verdict, 'passed');
+  t.deepEqual(table.row['action-compact'].crashPoints.missed, [POINTS[0].name]);
+  t.is(createGrid(table).find(([{ text }]) => text === 'the action compact *')[1].text, 'yes, 1 missed');
+  t.is(summarizeRow(table, table.row['action-compact']).text, 'yes, 1 missed');
 });
 
 test('the report names a point that an action has reached only the first time', async (t) => {
