@@ -67,6 +67,7 @@ export function diagnose({ checker, key, run }: RecordedFailure, seeksCures = fa
   const faultSteps = chooseFaults(
     run,
     story,
+    faults,
     cures[0]?.tick,
     seen.isOfStates ? MAX_STATE_FAULTS : MAX_OTHER_FAULTS,
   );
@@ -108,10 +109,11 @@ function nameActions({ events }: Observation, id: CauseId): Partial<Diagnosis> |
   };
 }
 
-/** Returns the faults of the main steps, or else the first ones, and the power failure of a cure. */
+/** Returns the faults of the main steps with the actions during them, or else the first ones, and the power failure of a cure. */
 function chooseFaults(
   run: Observation,
   story: readonly StoryLine[],
+  faults: readonly FaultPeriod[],
   cureTick: number | undefined,
   maxOthers: number,
 ): readonly Pick<StoryLine, 'tick' | 'text'>[] {
@@ -119,7 +121,12 @@ function chooseFaults(
   const cured = joinPeriods(listPeriods(run))
     .filter(({ condition, from }) => condition === 'crashed' && from.tick === cureTick)
     .map((period) => tellFault(run, period, 0));
-  const main = [...all.filter(({ weight }) => weight === 'strong'), ...cured];
+  const strong = all.filter(({ weight }) => weight === 'strong');
+  const outages = faults.filter(({ from }) => strong.some(({ tick }) => tick === from.tick));
+  const isActionInOutage = ({ tick }: StoryLine): boolean =>
+    faults.some(({ kind, from }) => kind === 'action' && from.tick === tick) &&
+    outages.some(({ from, to }) => from.tick <= tick && tick < (to?.tick ?? Infinity));
+  const main = [...new Set([...strong, ...all.filter(isActionInOutage)]), ...cured];
   return main.length > 0 ? main.sort((a, b) => a.tick - b.tick) : all.slice(0, maxOthers);
 }
 

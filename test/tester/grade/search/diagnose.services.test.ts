@@ -27,6 +27,16 @@ test('a store that loses its old keys after a fault is not taken for a cache', a
   t.notRegex(unmet, /cache/);
 });
 
+test('a diagnosis lists the action that has run during its fault, and no other', async (t) => {
+  const rest = `faults: [{ at: 50, action: rotate, host: db1 }, { at: 150, partition: [[db1], [db2]], until: 450 },
+  { at: 400, action: rotate, host: db1 }]`;
+  const program = "file: store.js, actions: { rotate: 'true' }";
+  const files = { 'store.js': formatStore('') };
+  const { failures } = await runMeasured(t, formatHooked({ rest, program }), files);
+  const { faults } = diagnose(failures.find(({ checker }) => checker === 'convergence'));
+  t.regex(faults.join('\n'), /^\d+ ms: partition: .*\n4\d\d ms: the action rotate runs on db1.*$/);
+});
+
 test('a lost disk is a cause of its own, and is not told as a missing sync', async (t) => {
   const text = formatCluster('', 'faults: [{ at: 1000, crash: all, disk: lost, until: 1100 }]');
   const { build } = loadCluster(t, text);
