@@ -1,11 +1,13 @@
-import { basename, dirname, relative, resolve } from 'node:path';
+import { basename, dirname, join, relative, resolve } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 import { must } from '../../base/lib/assert.ts';
 import { catchError } from '../../base/lib/attempt.ts';
 import { quotePath } from '../../base/os/quote.ts';
 import { maskSecrets } from '../../base/os/secrets.ts';
 import { formatMovedScenario } from '../../runner/open/moved-scenario.ts';
+import { formatScenarioAsJson } from '../../runner/open/parse/format-scenario.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
+import { formatHash } from '../../runner/run/failure-identity.ts';
 import { playRun, type RunRecord } from '../../runner/run/judge-run.ts';
 import { shortenKey } from '../../runner/search/accepted/failure-key.ts';
 import { NO_FAULT } from '../../sim/nemesis/catalogue.ts';
@@ -13,6 +15,7 @@ import { RECOVERY_CHECKERS } from '../../sim/scenario/expectation.ts';
 import { isChecked } from '../../sim/scenario/promises.ts';
 import { listPermissions } from '../../sim/scenario/rounds/limits.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { relocateScenarioPaths } from '../../systems/protocol/load/relocate.ts';
 import { TracerError } from '../../systems/sandbox/tracer-error.ts';
 import { describeServicesRun, toShownRun } from '../services/report/describe-services-run.ts';
 import { listSavedChecks } from './search/checks.ts';
@@ -49,6 +52,21 @@ export function formatFinding(
   const stillFails =
     !(rerun instanceof Error) && rerun.judged.rows.some((row) => row.checker === checker && row.witness);
   return stillFails ? format(saved, rerun) : format(scenario, outcome);
+}
+
+/** The subfolder of a store's results that has a scenario for each run. */
+export const RUNS_FOLDER = 'runs';
+
+/** Returns the scenario of a run with its file, and the command that replays it. Runs of one row may share a seed. */
+export function describeReplay(
+  row: string,
+  played: Scenario,
+  { cwd, scenario: source, file: finding, command }: Destination,
+): { readonly command: string; readonly saved: readonly [file: string, text: string] } {
+  const name = `${row}-${played.seed}-${formatHash(JSON.stringify(played.acts))}.json`;
+  const file = join(dirname(finding), RUNS_FOLDER, name);
+  const moved = relocateScenarioPaths(played, resolve(cwd, source), resolve(cwd, file));
+  return { command: `${command} run ${quotePath(file)}`, saved: [file, formatScenarioAsJson(moved)] };
 }
 
 export function describeForPage(

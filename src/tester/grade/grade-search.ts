@@ -1,9 +1,11 @@
 /** `grade` for stores, with its workers and files. */
 
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { must } from '../../base/lib/assert.ts';
 import { Budget } from '../../base/os/budget.ts';
 import { writeFile } from '../../base/os/make-folder.ts';
+import { unlessSystemError } from '../../base/os/system-error.ts';
 import { formatJson, OUT_ADVICE } from '../../runner/drive/result-files.ts';
 import { saveCoverage } from '../../runner/drive/save-coverage.ts';
 import type { SearchSettings } from '../../runner/drive/settings.ts';
@@ -15,6 +17,7 @@ import { LostWorkerError } from '../../runner/search/pool/worker-pool.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';
 import { createBaselineWorker, measureBaselines } from '../workers/measure-baselines.ts';
 import { createWorkers } from '../workers/task-workers.ts';
+import { RUNS_FOLDER } from './describe-failure.ts';
 import { placeFindings, readFindings, saveFindings } from './grade-findings.ts';
 import { createGradeExecutor, toGrader } from './grade-tasks.ts';
 import { readNearFinding } from './read-finding.ts';
@@ -154,11 +157,11 @@ async function gradeStore(
     );
     // The workers of a queue finish their runs.
     const closing = settings.executors ? undefined : stop;
+    const folder = join(search.outFolder, 'grade', name);
+    unlessSystemError(() => rmSync(join(folder, RUNS_FOLDER), { recursive: true }));
     store.swarm = swarm;
     const options: GradingOptions = {
-      graders: workers.map((worker) =>
-        toGrader(worker, file, join(search.outFolder, 'grade', name), closing),
-      ),
+      graders: workers.map((worker) => toGrader(worker, file, folder, closing)),
       firstSeed,
       seedCount,
       budget,

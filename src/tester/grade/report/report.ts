@@ -75,6 +75,8 @@ export interface TableRow {
   /** The kinds of faults that a row of mixed faults had. */
   readonly mixes?: readonly string[] | undefined;
   readonly runs: number;
+  /** The commands that replay them. A run that the tracer could not finish has none. */
+  readonly commands: readonly string[];
   readonly writesReadBack: number;
   readonly cells: Readonly<Record<Column, TableCell>>;
   /** The strongest model that the reads have met. */
@@ -298,6 +300,7 @@ function createRow(
     notApplicable: obstacle,
     mixes: plan ? undefined : choice?.kinds,
     runs: row.runs.length + row.repeats.length,
+    commands: [...row.runs, ...row.repeats].flatMap(({ command }) => command ?? []),
     crashPoints: reportCrashPoints(row),
     writesReadBack: row.tested?.writesReadBack ?? 0,
     cells,

@@ -33,6 +33,8 @@ import { describeFailure, type RecordedFailure, withoutConsequences } from './ru
 export interface RunGrade extends TestedRun, Hits {
   readonly hosts?: HostRoles;
   readonly digest?: string;
+  /** The command that replays it. */
+  readonly command?: string;
   /** The models that the reads have met. */
   readonly models: readonly string[];
   /** Whether no key was read back from two servers, as when a client always goes to the leader. */
@@ -47,11 +49,18 @@ export type AimedResult = TrialResult & { readonly tally: RunGrade };
 const TURNS_PER_DEATH = 4;
 const MAX_ERROR_LENGTH = 600;
 
-export function runGraded(stated: Scenario): { grade: RunGrade; failures: readonly RecordedFailure[] } {
+interface GradedRun {
+  readonly grade: RunGrade;
+  readonly failures: readonly RecordedFailure[];
+  /** It lists all acts, and so repeats the run. */
+  readonly played: Scenario;
+}
+
+export function runGraded(stated: Scenario): GradedRun {
   return repeatIfBusy(() => playAndGrade(stated));
 }
 
-function playAndGrade(stated: Scenario): ReturnType<typeof runGraded> {
+function playAndGrade(stated: Scenario): GradedRun {
   const planned = { ...lightenLoad(stated), expectations: listChecks(stated, listModels(stated)[0]) };
   const [trace, events] = [new TraceIndex(), [] as RareEvent[]];
   const refusals: Refusal[] = [];
@@ -71,7 +80,7 @@ function playAndGrade(stated: Scenario): ReturnType<typeof runGraded> {
       breaksPromise: true,
       run: watched,
     };
-    return { grade: { ...tallyRun(outcome), models: [] }, failures: [failure] };
+    return { grade: { ...tallyRun(outcome), models: [] }, failures: [failure], played: scenario };
   }
 
   const checker = getReadChecker(stated);
@@ -111,7 +120,7 @@ function playAndGrade(stated: Scenario): ReturnType<typeof runGraded> {
       functions: listNeededFunctions(trace, scenario, row.witness?.events ?? []),
     };
   });
-  return { grade, failures: withoutConsequences(checker, failures) };
+  return { grade, failures: withoutConsequences(checker, failures), played };
 }
 
 /** An aimed run checks only the model that it expects, and claims nothing for the column of other checks. */

@@ -121,6 +121,15 @@ test('causes are numbered from 1, beginning with the bugs, and cells show those 
   t.true(page.includes('<a href="#failure=3">NO (1)</a>'));
 });
 
+test('the page has the command of each run, also of one that has passed', async (t) => {
+  const results = { pause: ({ seed }) => ({ command: `orrery run <${seed}>` }) };
+  const { report } = await grade(results, { options: { seedCount: 2 } });
+  t.regex(
+    formatGradePage(report, [], { script: '', hashOf: String }),
+    /<summary>a host is paused<\/summary><pre>orrery run &lt;1(>|&gt;)\norrery run &lt;2/,
+  );
+});
+
 test('a service that never becomes ready is an obstacle, and still fails the grading', async (t) => {
   const unready = { ...failure('protocol'), diagnosis: { id: 'a', summary: 'not ready', isUnready: true } };
   const { report, verdict } = await grade({ 'no-fault': { failures: [unready], tested: undefined } });
