@@ -58,6 +58,7 @@ interface RowFacts {
   readonly hasKeptLeader: boolean;
   readonly lacksActionBeforeCrash: boolean;
   readonly isSettled: boolean;
+  readonly hasFailed: boolean;
   readonly hasBrokenPromise: boolean;
   listKnown(): readonly RowFailure[];
 }
@@ -123,7 +124,7 @@ function findReason(row: RowFacts, column: Column): string | undefined {
 
   if (row.lacksActionBeforeCrash) return 'the action has not succeeded in any run with a crash';
   const { listedPoints } = row;
-  if (listedPoints[0] && listedPoints.every(isMissed))
+  if (listedPoints[0] && listedPoints.every(isMissed) && !row.hasFailed)
     return `none of its crash points was reached again, such as \`${listedPoints[0].name}\`; let the store do that work each time, or raise recovery`;
   const { minRuns = 1, hostCount = 0 } = situation;
   const hitCount = new Set(runs.flatMap(({ hitHosts = [] }) => hitHosts)).size;

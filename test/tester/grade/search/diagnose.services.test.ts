@@ -30,9 +30,14 @@ test('a store that loses its old keys after a fault is not taken for a cache', a
 test('a diagnosis lists the action that has run during its fault, and no other', async (t) => {
   const rest = `faults: [{ at: 50, action: rotate, host: db1 }, { at: 150, partition: [[db1], [db2]], until: 450 },
   { at: 400, action: rotate, host: db1 }]`;
-  const program = "file: store.js, actions: { rotate: 'true' }";
-  const files = { 'store.js': formatStore('') };
-  const { failures } = await runMeasured(t, formatHooked({ rest, program }), files);
+  const program = 'file: store.js, actions: { rotate: { call: rotate } }';
+  const client = `const send = async (method, { host, key, value, signal }) =>
+      (await (await fetch('http://' + host + '/' + key, { method, body: value, signal })).text()) || null;
+    exports.read = (call) => send('GET', call);
+    exports.put = (call) => send('PUT', call);
+    exports.rotate = ({ host }) => send('GET', { host, key: 'rotate' });`;
+  const text = formatHooked({ rest, program, workload: 'once: 1, adapter: client.js' });
+  const { failures } = await runMeasured(t, text, { 'store.js': formatStore(''), 'client.js': client });
   const { faults } = diagnose(failures.find(({ checker }) => checker === 'convergence'));
   t.regex(faults.join('\n'), /^\d+ ms: partition: .*\n4\d\d ms: the action rotate runs on db1.*$/);
 });
