@@ -20,9 +20,12 @@ const CELLS = list(
 );
 const RUNS = list(
   'tester/grade/search',
-  'graded-run.services standbys.services diagnose.services saved-findings.services',
+  'graded-run.services standbys.services diagnose.services saved-findings.services replay.services',
 );
-const FAULTS = [...list('sim/nemesis', 'scripts mixed-rounds'), ...list('tester/grade/search', 'row-faults')];
+const FAULTS = [
+  ...list('sim/nemesis', 'scripts mixed-rounds rare-work'),
+  ...list('tester/grade/search', 'row-faults'),
+];
 const PINNED = list('sim/nemesis', 'pinned-acts');
 
 /** By the start of a path. The likeliest group comes first. */

@@ -203,7 +203,8 @@ class RareWorkSearch {
       const [form] = first ? listOpenForms(first, kind) : [];
       if (!first || !form) return;
       const aims = open.filter((one) => compare(one, first) === 0 && listOpenForms(one, kind)[0] === form);
-      yield* context.wait(context.tick + getPause(first, limits));
+      // A timer could fire unseen during a pause.
+      if (this.#work.action) yield* context.wait(context.tick + getPause(first, limits));
       this.#startAction();
       const names = aims.map(({ name }) => name);
       const isHit = yield* this.#crasher.try(names, form, extendWait(findLongestWait(aims), limits));
