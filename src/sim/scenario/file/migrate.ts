@@ -10,7 +10,7 @@ type Clients = NonNullable<ScenarioFile['clients']>;
 interface ChangedDefault {
   /** The first release with today's default. */
   readonly since: string;
-  /** Returns the sections with the old default, wherever the file states nothing else. */
+  /** Returns its own section with the old default, wherever the file states nothing else. */
   readonly restore: (file: ScenarioFile) => Partial<ScenarioFile> | false | undefined;
 }
 
@@ -46,10 +46,8 @@ const SPELLED_OUT_FIELDS = ['profile', 'workload.retries', 'workload.singleWrite
 export function migrateScenario(file: ScenarioFile): ScenarioFile {
   const release = file.savedBy ?? guessRelease(file);
   if (release === undefined || file.services === undefined) return file;
-  return CHANGED_DEFAULTS.filter(({ since }) => toNumber(release) < toNumber(since)).reduce(
-    (migrated, { restore }) => ({ ...migrated, ...restore(migrated) }),
-    file,
-  );
+  const changed = CHANGED_DEFAULTS.filter(({ since }) => toNumber(release) < toNumber(since));
+  return Object.assign({}, file, ...changed.map(({ restore }) => restore(file)));
 }
 
 /** Before 0.8.0, a saved scenario had no `savedBy`. Returns the latest release that may have saved it, or nothing if a person wrote it. */
