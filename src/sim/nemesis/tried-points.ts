@@ -74,7 +74,7 @@ export function isMissed({ tried, crashCount }: CrashPoint): boolean {
 
 /** Returns the ticks before the next attempt at a point of rare work. None is made once they exceed `recovery`. */
 export function getPause({ missCount = 0 }: CrashPoint, { failoverTicks }: RoundLimits): number {
-  return missCount === 0 ? 0 : failoverTicks * 2 ** (missCount - 1);
+  return missCount === 0 ? 0 : failoverTicks * (1 << (missCount - 1));
 }
 
 /** Returns the renames, unlinks and truncations that have had no crash after any change. A recovery does not stand in for the load. */
