@@ -123,11 +123,14 @@ function chooseFaults(
     .map((period) => tellFault(run, period, 0));
   const strong = all.filter(({ weight }) => weight === 'strong');
   const outages = faults.filter(({ from }) => strong.some(({ tick }) => tick === from.tick));
-  const isActionInOutage = ({ tick }: StoryLine): boolean =>
-    faults.some(({ kind, from }) => kind === 'action' && from.tick === tick) &&
+  const isAction = ({ tick }: StoryLine): boolean =>
+    faults.some(({ kind, from }) => kind === 'action' && from.tick === tick);
+  const isInOutage = ({ tick }: StoryLine): boolean =>
     outages.some(({ from, to }) => from.tick <= tick && tick < (to?.tick ?? Infinity));
-  const main = [...new Set([...strong, ...all.filter(isActionInOutage)]), ...cured];
-  return main.length > 0 ? main.sort((a, b) => a.tick - b.tick) : all.slice(0, maxOthers);
+  const main = [...new Set([...strong, ...all.filter(isAction).filter(isInOutage)]), ...cured];
+  // A row repeats its action several times before the crash that does the harm.
+  const others = all.toSorted((a, b) => Number(isAction(a)) - Number(isAction(b))).slice(0, maxOthers);
+  return (main.length > 0 ? main : others).sort((a, b) => a.tick - b.tick);
 }
 
 /** Whether a few reruns could prove a lost change. The trail of an unsynced write shows by itself which loss matters. */

@@ -27,19 +27,40 @@ test('a store that loses its old keys after a fault is not taken for a cache', a
   t.notRegex(unmet, /cache/);
 });
 
-test('a diagnosis lists the action that has run during its fault, and no other', async (t) => {
-  const rest = `faults: [{ at: 50, action: rotate, host: db1 }, { at: 150, partition: [[db1], [db2]], until: 450 },
-  { at: 400, action: rotate, host: db1 }]`;
+/** Returns the faults that the diagnosis of this checker lists, in a run with the action `rotate`. */
+async function listFaults(t, checker, faults, hook = '') {
   const program = 'file: store.js, actions: { rotate: { call: rotate } }';
-  const client = `const send = async (method, { host, key, value, signal }) =>
-      (await (await fetch('http://' + host + '/' + key, { method, body: value, signal })).text()) || null;
+  const client = `async function send(method, { host, key, value, signal }) {
+      const response = await fetch('http://' + host + '/' + key, { method, body: value, signal });
+      if (response.status === 500) throw new Error('read only');
+      return (await response.text()) || null;
+    }
     exports.read = (call) => send('GET', call);
     exports.put = (call) => send('PUT', call);
     exports.rotate = ({ host }) => send('GET', { host, key: 'rotate' });`;
-  const text = formatHooked({ rest, program, workload: 'once: 1, adapter: client.js' });
-  const { failures } = await runMeasured(t, text, { 'store.js': formatStore(''), 'client.js': client });
-  const { faults } = diagnose(failures.find(({ checker }) => checker === 'convergence'));
-  t.regex(faults.join('\n'), /^\d+ ms: partition: .*\n4\d\d ms: the action rotate runs on db1.*$/);
+  const text = formatHooked({
+    rest: `faults: [${faults}]`,
+    program,
+    workload: 'once: 1, adapter: client.js',
+  });
+  const { failures } = await runMeasured(t, text, { 'store.js': formatStore(hook), 'client.js': client });
+  return diagnose(failures.find((one) => one.checker === checker)).faults.join('\n');
+}
+
+const rotateAt = (at) => `{ at: ${at}, action: rotate, host: db1 }`;
+
+test('a diagnosis lists the action that has run during its fault, and no other', async (t) => {
+  const faults = [rotateAt(50), '{ at: 150, partition: [[db1], [db2]], until: 450 }', rotateAt(400)];
+  t.regex(
+    await listFaults(t, 'convergence', faults),
+    /^\d+ ms: partition: .*\n4\d\d ms: the action rotate runs on db1.*$/,
+  );
+});
+
+test('earlier actions do not push a kill out of a diagnosis', async (t) => {
+  const faults = [...[50, 100, 249].map(rotateAt), '{ at: 250, kill: all, until: 260 }'];
+  const hook = 'if (isWrite && isRestarted) return send(500)';
+  t.regex(await listFaults(t, 'recovery', faults, hook), /the processes of db1 and db2 end/);
 });
 
 test('a lost disk is a cause of its own, and is not told as a missing sync', async (t) => {
