@@ -15,6 +15,8 @@ export interface FileExtension {
   /** Called once each field is valid. */
   readonly prepare: (file: ScenarioFile) => ScenarioFile;
   readonly check: (file: ScenarioFile, reportError: ReportError) => void;
+  /** Called last. States what the release that saved the file has left unsaid. */
+  readonly migrate: (file: ScenarioFile) => ScenarioFile;
   /** Returns no hosts unless the file has a `system`. */
   readonly planHosts: (file: ScenarioFile) => readonly HostPlan[];
   readonly planStartup: (file: ScenarioFile) => StartupPlan | undefined;

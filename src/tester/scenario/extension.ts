@@ -13,6 +13,7 @@ import { countWorkloadHosts } from '../../sim/scenario/expand/workload-hosts.ts'
 import type { FileExtension } from '../../sim/scenario/extension.ts';
 import { checkRecovery } from '../../sim/scenario/file/check-recovery.ts';
 import { checkServiceFields } from '../../sim/scenario/file/check-services.ts';
+import { migrateScenario } from '../../sim/scenario/file/migrate.ts';
 import type { ScenarioFile } from '../../sim/scenario/file/scenario-fields.ts';
 import { findHostNames } from '../../sim/scenario/file/service-fields.ts';
 import { TESTER_FIELDS } from '../../sim/scenario/file/tester-fields.ts';
@@ -30,6 +31,7 @@ export const TESTER_EXTENSION: FileExtension = {
     checkServiceFields(file, reportError);
     checkRecovery(file, reportError);
   },
+  migrate: migrateScenario,
   planHosts: planServicesWithReruns,
   planStartup,
   completeWorkload,

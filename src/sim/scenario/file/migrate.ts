@@ -3,6 +3,8 @@
  * is read, so that it goes on showing its failure, and so that no other code has to know of releases.
  */
 
+import type { FaultEntry } from '../faults/entry-types.ts';
+import { FIRST_BURST_ID, FIRST_PROBE_ID } from '../workload.ts';
 import type { ScenarioFile } from './scenario-fields.ts';
 
 type Clients = NonNullable<ScenarioFile['clients']>;
@@ -15,10 +17,11 @@ interface ChangedDefault {
 }
 
 const CHANGED_DEFAULTS: readonly ChangedDefault[] = [
-  { since: '0.6.0', restore: ({ baseline = false }) => ({ baseline }) },
+  { since: '0.6.0', restore: ({ services, baseline = false }) => services && { baseline } },
   {
     since: '0.7.0',
-    restore: ({ workload }) =>
+    restore: ({ services, workload }) =>
+      services &&
       workload &&
       !(workload.adapter ?? workload.command) && { workload: { connections: 'new', ...workload } },
   },
@@ -33,19 +36,29 @@ const CHANGED_DEFAULTS: readonly ChangedDefault[] = [
   },
   {
     since: '0.12.0',
-    restore: ({ services = {}, workload }) =>
+    restore: ({ services, workload }) =>
+      services &&
       workload && {
         services: mapValues(services, (one) => ('command' in one ? { processors: 1, ...one } : one)),
       },
   },
+  { since: '0.14.0', restore: ({ faults }) => ({ faults: faults.map(markIfAdded) }) },
 ];
+
+/** Only its ID showed that a user had added a request in a fork. */
+function markIfAdded(entry: FaultEntry): FaultEntry {
+  if (entry.entryKind !== 'operation') return entry;
+  const { request = 0 } = entry.operation;
+  const isAdded = request >= FIRST_PROBE_ID + 50_000_000 && request < FIRST_BURST_ID;
+  return isAdded ? { ...entry, operation: { ...entry.operation, added: true } } : entry;
+}
 
 /** A scenario that was saved without shrinking states all of these, which nobody does by hand. */
 const SPELLED_OUT_FIELDS = ['profile', 'workload.retries', 'workload.singleWriter', 'workload.target'];
 
 export function migrateScenario(file: ScenarioFile): ScenarioFile {
   const release = file.savedBy ?? guessRelease(file);
-  if (release === undefined || file.services === undefined) return file;
+  if (release === undefined) return file;
   const changed = CHANGED_DEFAULTS.filter(({ since }) => toNumber(release) < toNumber(since));
   return Object.assign({}, file, ...changed.map(({ restore }) => restore(file)));
 }

@@ -7,7 +7,6 @@ import { throwIfErrors } from '../scenario-error.ts';
 import { checkAcrossFields } from './check.ts';
 import { DEFAULT_NODE_COUNT, MAX_HOST_COUNT } from './cluster-fields.ts';
 import { convertIssue, removeFollowOnErrors } from './diagnostics.ts';
-import { migrateScenario } from './migrate.ts';
 import type { SettingsField } from './scenario-fields.ts';
 import { createScenarioSchema, type ScenarioFile } from './scenario-fields.ts';
 import { DEFAULT_NODE_RANGE } from './swarm-fields.ts';
@@ -35,7 +34,7 @@ export function validateScenarioFile(
   const validated: ScenarioFile = { ...result.output, fieldsInFile: listFields(content), extension };
   const scenarioFile = extension?.prepare(validated) ?? validated;
   throwIfErrors([...diagnostics, ...checkAcrossFields(scenarioFile, positions)]);
-  return migrateScenario(scenarioFile);
+  return extension?.migrate(scenarioFile) ?? scenarioFile;
 }
 
 function listFields(content: object): readonly string[] {
