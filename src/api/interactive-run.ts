@@ -4,13 +4,13 @@ import { simulate } from '../runner/run/simulate.ts';
 import { closeSimulation, openSimulation } from '../runner/run/simulation.ts';
 import { createRecorder } from '../runner/run/trace.ts';
 import type { Act, Action } from '../sim/scenario/act.ts';
-import { namesOnly, withReruns } from '../sim/scenario/expand/services.ts';
 import type { HostPlan, Scenario } from '../sim/scenario/scenario.ts';
 import { findCode } from '../sim/scenario/scenario.ts';
 import type { RareEvent } from '../sim/trace/event.ts';
 import type { SimulationOptions } from '../sim/world/simulation-options.ts';
 import { playUntilOverOrHung } from '../systems/protocol/time-limit.ts';
 import { MachineBusyError } from '../systems/sandbox/tracer-error.ts';
+import { namesOnly, withReruns } from '../tester/scenario/expand/services.ts';
 
 /**
  * Acts added by the test are numbered from here, above those of any scenario file. An act's number keys its

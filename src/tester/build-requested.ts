@@ -2,9 +2,9 @@ import { readTestcase } from '../runner/open/parse/testcase.ts';
 import { changeScenario } from '../runner/report/recording/change-scenario.ts';
 import type { RunRequest } from '../runner/report/session/simulator.ts';
 import type { Baseline } from '../sim/scenario/baseline.ts';
-import type { BaselineNeeds } from '../sim/scenario/expand/baseline.ts';
 import type { CustomProtocol } from '../sim/scenario/protocol-program.ts';
 import type { Scenario } from '../sim/scenario/scenario.ts';
+import type { BaselineNeeds } from './scenario/expand/baseline.ts';
 import { readScenarioFile } from './scenario/read.ts';
 
 /** What only `orrery play` can give a run: its code, and the measuring of its baseline, which runs that code. */

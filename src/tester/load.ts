@@ -2,16 +2,15 @@
 
 import { dirname, resolve } from 'node:path';
 import { badInput } from '../base/os/user-error.ts';
-import { HostLogFiles } from '../runner/open/host-log-files.ts';
 import { createLoader, createTestcase, type HostedCode, loadProtocol } from '../runner/open/load.ts';
 import type { ParsedTestcase } from '../runner/open/parse/testcase.ts';
 import type { Testcase, TestcaseText } from '../runner/open/testcase.ts';
 import type { NewRun } from '../runner/run/system.ts';
-import { Interpreter } from '../sim/nemesis/interpreter.ts';
 import type { ProtocolProgram } from '../sim/scenario/protocol-program.ts';
 import type { ExternalSystem } from '../sim/scenario/scenario.ts';
 import { findScripts } from '../sim/scenario/scenario.ts';
 import { ProgramError } from '../systems/process/program-error.ts';
+import { Interpreter } from './nemesis/interpreter.ts';
 import { SERVICES, TESTER_EXTENSION } from './scenario/extension.ts';
 import { readScenarioFile } from './scenario/read.ts';
 import { watchProcesses } from './services/baseline/watch-processes.ts';
@@ -22,6 +21,7 @@ import type { ServicesCode } from './services/hosting/services-code.ts';
 import { bundleServices, loadServices } from './services/load/load.ts';
 import { type UnmeasuredTestcase, withMeasurement } from './services/load/measured-testcase.ts';
 import { CommandRunner } from './services/native/program-runner.ts';
+import { HostLogFiles } from './services/report/host-log-files.ts';
 import { SERVICES_SHRINKING } from './services/shrinking.ts';
 
 export const { loadTestcases, loadTestcase, prepareTestcase } = createLoader(

@@ -4,14 +4,14 @@ import { dirname, join } from 'node:path';
 import test from 'ava';
 import { runInMacrotask } from '../../src/base/os/run-in-macrotask.ts';
 import { dropSnapshots } from '../../src/runner/run/snapshots.ts';
-import { createCrashPoint } from '../../src/sim/nemesis/tried-points.ts';
 import { diagnose } from '../../src/tester/grade/search/diagnose.ts';
 import { runGraded } from '../../src/tester/grade/search/graded-run.ts';
 import { loadTestcase } from '../../src/tester/load.ts';
+import { createCrashPoint } from '../../src/tester/nemesis/tried-points.ts';
 import { findTimers } from '../../src/tester/services/baseline/find-timers.ts';
 import { temporaryFolder } from '../cli/application.ts';
 import { needs, TRACER } from '../needs.ts';
-import { toCall } from '../sim/nemesis/mock-cluster.ts';
+import { toCall } from '../tester/nemesis/mock-cluster.ts';
 import { writeScenario } from './stores.ts';
 
 function load(t, store, bug, edit = (text) => text, code = '') {

@@ -137,7 +137,7 @@ const REASONS = {
     ['without talking to any service', 'a client may only test itself, and its status is its verdict'],
     ['which no service has', REAL],
   ],
-  'sim/nemesis/plan/expand.ts': [
+  'tester/nemesis/plan/expand.ts': [
     ['describeFailover', SETTING],
     ['operations has no effect', SETTING],
   ],

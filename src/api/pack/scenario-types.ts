@@ -14,7 +14,7 @@ import { latency } from '../../sim/scenario/file/network-fields.ts';
 import { createOutline, toJsonSchema } from '../../sim/scenario/file/outline.ts';
 import { share } from '../../sim/scenario/file/scalars.ts';
 import type { Json } from '../../sim/scenario/file/schema-builders.ts';
-import { TESTER_FIELDS } from '../../sim/scenario/file/tester-fields.ts';
+import { TESTER_FIELDS } from '../../tester/scenario/file/tester-fields.ts';
 
 /** What a JSON Schema says of one field. */
 interface Field extends Json {

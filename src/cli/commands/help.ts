@@ -56,7 +56,7 @@ export const schemaCommand = defineCommand({
 
 async function printScenarioFormat({ json }: { readonly json: boolean }): Promise<ExitStatus> {
   const { formatScenarioHelp, scenarioJsonSchema } = await import('../../runner/open/parse/scenario-help.ts');
-  const { TESTER_FIELDS } = await import('../../sim/scenario/file/tester-fields.ts');
+  const { TESTER_FIELDS } = await import('../../tester/scenario/file/tester-fields.ts');
   if (json) out.json(scenarioJsonSchema(TESTER_FIELDS));
   else out.write(wrapLines(formatScenarioHelp(TESTER_FIELDS), HELP_COLUMNS));
   return EXIT.ok;

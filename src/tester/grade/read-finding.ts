@@ -7,7 +7,6 @@ import * as v from 'valibot';
 import { readTestcaseText } from '../../base/os/read-text.ts';
 import { badInput } from '../../base/os/user-error.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
-import { EFFECTS } from '../../sim/nemesis/generators/rare-moments.ts';
 import { buildScenario } from '../../sim/scenario/build.ts';
 import type { FindingRecord } from '../../sim/scenario/finding.ts';
 import { listHostNames } from '../../sim/scenario/host-names.ts';
@@ -16,6 +15,7 @@ import type { FaultEffect } from '../../sim/scenario/rounds/scripts.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { NearFinding } from '../explore/search/near.ts';
 import { listOwnActs } from '../explore/search/rounds/plan.ts';
+import { EFFECTS } from '../nemesis/generators/rare-moments.ts';
 import { parseScenario } from '../scenario/read.ts';
 import { listSituations, planRun } from './search/situations.ts';
 

@@ -1,8 +1,8 @@
 /** Reads how a Dockerfile starts its program, and translates the paths of a container to those of the project. */
 import { posix } from 'node:path';
 import { DockerfileParser, Env, From, type Instruction } from 'dockerfile-ast';
-import { interpolate, type LookUp } from '../../base/lib/interpolate.ts';
 import { tryParseJson } from '../../base/lib/json.ts';
+import { interpolate, type LookUp } from '../services/load/interpolate.ts';
 import type { Folder } from './folder.ts';
 import { BUILD_COMMAND, joinWords } from './shell-line.ts';
 

@@ -1,8 +1,8 @@
 /** Reads the `.env` files of a project, and decides what a scenario may show of each value. */
 
 import { basename, dirname } from 'node:path';
-import { parseComposeEnv, parseNodeEnv } from '../../base/lib/env-file.ts';
 import { withinLimits } from '../../base/os/user-error.ts';
+import { parseComposeEnv, parseNodeEnv } from '../services/load/env-file.ts';
 import { ENV_REFERENCE, readEnvText } from '../services/load/env-files.ts';
 import { hideSecret, PASSWORD } from '../services/load/hide-secret.ts';
 import type { Folder } from './folder.ts';

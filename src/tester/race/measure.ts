@@ -1,6 +1,6 @@
-import type { TableChange } from '../../base/model/stored-data.ts';
-import { subtract } from '../../base/model/stored-data.ts';
 import type { RaceSchedule } from '../../sim/scenario/race-schedule.ts';
+import type { TableChange } from '../services/traffic/stored-data.ts';
+import { subtract } from '../services/traffic/stored-data.ts';
 import { type ControlKind, measureNoise, type Noise } from './check/noise.ts';
 import { listEffects, type Observation, toResponseTable } from './check/observation.ts';
 import type { Player } from './play/player.ts';

@@ -1,10 +1,10 @@
 /** Measures what one request does alone. */
 
-import { type Footprint, subtract } from '../../base/model/stored-data.ts';
 import { hasCredential } from '../../base/os/secrets.ts';
 import { inTurn, type RaceCast } from '../../sim/scenario/race-schedule.ts';
 import { isSafeMethod } from '../services/explain/traffic/effects.ts';
 import { isOnFile } from '../services/traffic/files.ts';
+import { type Footprint, subtract } from '../services/traffic/stored-data.ts';
 import { actsOn, getUnit } from '../services/traffic/units.ts';
 import { listLogsInTurn } from './check/logs.ts';
 import { mergeNoise, type Noise } from './check/noise.ts';

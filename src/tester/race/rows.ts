@@ -1,6 +1,7 @@
 /** Which rows statements use, as far as their conditions tell. It orders a search, and narrows only a quick one. */
-import { toKeyShape } from '../../base/model/stored-data.ts';
+
 import { type DataAccess, mayOverlap } from '../services/traffic/exchange.ts';
+import { toKeyShape } from '../services/traffic/stored-data.ts';
 import type { Statement } from './check/observation.ts';
 
 export interface RowAccess extends Pick<DataAccess, 'name' | 'where'> {

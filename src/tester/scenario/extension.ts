@@ -6,22 +6,22 @@ import { nameHosts } from '../../runner/run/create-wording.ts';
 import { listCaveats } from '../../runner/run/list-caveats.ts';
 import { KEYS_PER_HOST } from '../../runner/run/recovery/covering-writes.ts';
 import { listAccesses } from '../../runner/run/recovery/judge-recovery.ts';
-import { withRounds } from '../../sim/nemesis/plan/expand.ts';
-import { completeScenario, completeWorkload } from '../../sim/scenario/expand/complete.ts';
-import { planServicesWithReruns, planStartup } from '../../sim/scenario/expand/services.ts';
-import { countWorkloadHosts } from '../../sim/scenario/expand/workload-hosts.ts';
 import type { FileExtension } from '../../sim/scenario/extension.ts';
-import { checkRecovery } from '../../sim/scenario/file/check-recovery.ts';
-import { checkServiceFields } from '../../sim/scenario/file/check-services.ts';
-import { migrateScenario } from '../../sim/scenario/file/migrate.ts';
 import type { ScenarioFile } from '../../sim/scenario/file/scenario-fields.ts';
-import { findHostNames } from '../../sim/scenario/file/service-fields.ts';
-import { TESTER_FIELDS } from '../../sim/scenario/file/tester-fields.ts';
 import type { ExternalSystem } from '../../sim/scenario/scenario.ts';
 import { hasAdapter, hasOwnClient, listServerHosts } from '../../sim/scenario/scenario.ts';
-import { listSettingRemarks } from '../../sim/scenario/setting-remarks.ts';
-import { drawServiceFaults } from '../../sim/scenario/swarm/service-swarm.ts';
 import { SwarmRandom } from '../../sim/scenario/swarm/swarm-random.ts';
+import { withRounds } from '../nemesis/plan/expand.ts';
+import { completeScenario, completeWorkload } from './expand/complete.ts';
+import { planServicesWithReruns, planStartup } from './expand/services.ts';
+import { countWorkloadHosts } from './expand/workload-hosts.ts';
+import { checkRecovery } from './file/check-recovery.ts';
+import { checkServiceFields } from './file/check-services.ts';
+import { findHostNames } from './file/service-fields.ts';
+import { TESTER_FIELDS } from './file/tester-fields.ts';
+import { migrateScenario } from './migrate.ts';
+import { listSettingRemarks } from './setting-remarks.ts';
+import { drawServiceFaults } from './swarm/service-swarm.ts';
 
 export const TESTER_EXTENSION: FileExtension = {
   getFields: () => TESTER_FIELDS,

@@ -2,14 +2,14 @@
 
 import * as runner from '../../runner/open/parse/scenario-file.ts';
 import type { ParsedTestcase } from '../../runner/open/parse/testcase.ts';
-import { type RoundChoice, withRounds } from '../../sim/nemesis/plan/expand.ts';
 import type { Baseline } from '../../sim/scenario/baseline.ts';
 import { buildScenario } from '../../sim/scenario/build.ts';
-import { type BaselineNeeds, findBaselineNeeds } from '../../sim/scenario/expand/baseline.ts';
-import { planServicesWithReruns } from '../../sim/scenario/expand/services.ts';
 import type { ScenarioFile } from '../../sim/scenario/file/scenario-fields.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { ProcessPlan } from '../../sim/scenario/services.ts';
+import { type RoundChoice, withRounds } from '../nemesis/plan/expand.ts';
+import { type BaselineNeeds, findBaselineNeeds } from './expand/baseline.ts';
+import { planServicesWithReruns } from './expand/services.ts';
 import { TESTER_EXTENSION } from './extension.ts';
 
 declare module '../../runner/open/parse/testcase.ts' {

@@ -3,9 +3,9 @@ import { createFileSchema } from '../../../src/runner/open/parse/scenario-file.t
 import { MAX_HOST_COUNT } from '../../../src/sim/scenario/file/cluster-fields.ts';
 import { createEntrySchemas } from '../../../src/sim/scenario/file/fault-field.ts';
 import { createOutline, type Outline, type OutlineField } from '../../../src/sim/scenario/file/outline.ts';
-import { TESTER_FIELDS } from '../../../src/sim/scenario/file/tester-fields.ts';
 import { API_FIELDS } from '../../../src/sim/scenario/store-api.ts';
 import { resolveSettings } from '../../../src/store/node/profiles.ts';
+import { TESTER_FIELDS } from '../../../src/tester/scenario/file/tester-fields.ts';
 import { code, plain, table } from './table.ts';
 
 const HEAD = ['field', 'meaning', 'allowed', 'default'];

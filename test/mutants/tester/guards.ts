@@ -23,10 +23,10 @@ const RUNS = list(
   'graded-run.services standbys.services diagnose.services saved-findings.services replay.services',
 );
 const FAULTS = [
-  ...list('sim/nemesis', 'scripts mixed-rounds rare-work'),
+  ...list('tester/nemesis', 'scripts mixed-rounds rare-work'),
   ...list('tester/grade/search', 'row-faults'),
 ];
-const PINNED = list('sim/nemesis', 'pinned-acts');
+const PINNED = list('tester/nemesis', 'pinned-acts');
 
 /** By the start of a path. The likeliest group comes first. */
 const GUARDS = {
@@ -37,7 +37,7 @@ const GUARDS = {
     list('tester/services/hosting', 'recovery'),
   ],
   'src/tester/grade/': [CELLS, RUNS, FAULTS, PINNED],
-  'src/sim/nemesis/': [FAULTS, CELLS, PINNED],
+  'src/tester/nemesis/': [FAULTS, CELLS, PINNED],
   'src/sim/scenario/rounds/': [FAULTS, CELLS, PINNED],
   'src/tester/services/kernel/disk/': [
     filesUnder('test/tester/services/kernel/disk').filter((file) => file.endsWith('.test.ts')),

@@ -7,8 +7,8 @@ import { isBusyAct } from '../../../src/sim/scenario/act.ts';
 import { buildScenario } from '../../../src/sim/scenario/build.ts';
 import { prepareTestcase } from '../../../src/tester/load.ts';
 import { parseScenario } from '../../../src/tester/scenario/read.ts';
+import { playDry } from '../../tester/nemesis/play-dry.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
-import { playDry } from '../nemesis/play-dry.ts';
 
 const cluster = (swarm: string, hosts = 5, more = '') =>
   `services: { db: { command: db, hosts: ${hosts}, port: 80 }${more} }\nworkload: { target: db }\nswarm: { ${swarm} }`;

@@ -3,8 +3,8 @@ import { formatScenarioHelp, scenarioJsonSchema } from '../../../src/runner/open
 import { CHECKER_NAMES, REQUIRED_STORE_CHECKERS } from '../../../src/sim/scenario/expectation.ts';
 import { EXAMPLE } from '../../../src/sim/scenario/file/guide.ts';
 import { LEVELS } from '../../../src/sim/scenario/file/scalars.ts';
-import { TESTER_FIELDS } from '../../../src/sim/scenario/file/tester-fields.ts';
 import { CLASSIC, DRILL, LAN } from '../../../src/store/node/profiles.ts';
+import { TESTER_FIELDS } from '../../../src/tester/scenario/file/tester-fields.ts';
 import { parseScenario } from '../../../src/tester/scenario/read.ts';
 
 test('the help names every field, every fault and every default', (t) => {

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { interpolate } from '../../../src/base/lib/interpolate.ts';
+import { interpolate } from '../../../src/tester/services/load/interpolate.ts';
 import { draft, nodeProject } from './project.ts';
 
 test('variables are interpolated as the Compose specification says', (t) => {

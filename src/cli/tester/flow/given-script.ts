@@ -2,7 +2,6 @@
 
 import { extname, relative } from 'node:path';
 import { findLastError } from '../../../base/lib/error-cause.ts';
-import { toRow } from '../../../base/model/stored-data.ts';
 import { readText } from '../../../base/os/read-text.ts';
 import { addSecrets, maskText } from '../../../base/os/secrets.ts';
 import { badInput } from '../../../base/os/user-error.ts';
@@ -12,6 +11,7 @@ import { formatRefusal } from '../../../tester/race/flow/script.ts';
 import type { SimulatedServer } from '../../../tester/race/flow/simulated-server.ts';
 import { looksRandom, SECRET_NAME } from '../../../tester/services/load/hide-secret.ts';
 import { listSecretParts } from '../../../tester/services/load/list-secrets.ts';
+import { toRow } from '../../../tester/services/traffic/stored-data.ts';
 import { out } from '../../output.ts';
 import { FLOW_FILE } from './scenario-clients.ts';
 

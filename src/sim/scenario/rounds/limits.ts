@@ -50,7 +50,7 @@ export interface RoundLimits extends RoundCluster {
   readonly kinds: readonly SwarmKind[];
   readonly failoverTicks: number;
   readonly busy?: BusyLimits | undefined;
-  /** What `sim/nemesis` plays during the run. Until then, the scenario lacks some of its acts. */
+  /** What `tester/nemesis` plays during the run. Until then, the scenario lacks some of its acts. */
   readonly scripts?: Scripts | undefined;
   /** Whether the scenario leaves it open how often the clients send requests. */
   readonly hasDefaultPace: boolean;

@@ -9,7 +9,6 @@ import { listIdleActions } from '../../../runner/run/recovery/coverage.ts';
 import { type Tally, tallyRun } from '../../../runner/run/tally.ts';
 import { formatKey, type ReleasedKeys } from '../../../runner/search/accepted/failure-key.ts';
 import { formatReleasedExploreKey, listPreviousKeys } from '../../../runner/search/accepted/released-keys.ts';
-import type { Moment } from '../../../sim/nemesis/moments.ts';
 import type { Act } from '../../../sim/scenario/act.ts';
 import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY } from '../../../sim/scenario/expand/expansion.ts';
 import {
@@ -27,6 +26,7 @@ import { formatLogLine } from '../../../sim/trace/process-note.ts';
 import type { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
 import { summarizeError } from '../../../systems/sandbox/error-context.ts';
 import { repeatIfBusy } from '../../../systems/sandbox/tracer-error.ts';
+import type { Moment } from '../../nemesis/moments.ts';
 import { toFileAndLine } from '../../services/report/error-source.ts';
 import type { Terrain } from './fault-menu.ts';
 import { type RoundsPlan, toSchedule, withRoundsPlan } from './rounds/plan.ts';

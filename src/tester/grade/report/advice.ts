@@ -3,10 +3,10 @@
 import { stringify } from 'yaml';
 import { must } from '../../../base/lib/assert.ts';
 import { formatCount, joinWithAnd } from '../../../base/lib/words.ts';
-import type { RoundChoice } from '../../../sim/nemesis/plan/expand.ts';
 import type { Expectation } from '../../../sim/scenario/expectation.ts';
 import { findStated, isDefault } from '../../../sim/scenario/promises.ts';
 import { listOwnActs } from '../../explore/search/rounds/plan.ts';
+import type { RoundChoice } from '../../nemesis/plan/expand.ts';
 import { AIMED } from '../search/aim-faults.ts';
 import { findPromise, getReadChecker, listModels } from '../search/checks.ts';
 import { CONFIRMING_RUNS, type StoreGrading } from '../search/grade-store.ts';

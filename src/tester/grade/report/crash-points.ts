@@ -1,6 +1,8 @@
 /** What the rows say of their crash points. */
 
 import { formatCount, joinWithAnd } from '../../../base/lib/words.ts';
+import type { Baseline } from '../../../sim/scenario/baseline.ts';
+import type { CrashPoint } from '../../../sim/scenario/rounds/scripts.ts';
 import {
   isDangerous,
   isMissed,
@@ -9,9 +11,7 @@ import {
   listCalls,
   listUntearableLogs,
   listUrgentPoints,
-} from '../../../sim/nemesis/tried-points.ts';
-import type { Baseline } from '../../../sim/scenario/baseline.ts';
-import type { CrashPoint } from '../../../sim/scenario/rounds/scripts.ts';
+} from '../../nemesis/tried-points.ts';
 import { CRASH_KINDS, listRarePoints, type Row } from '../search/row.ts';
 
 export interface CrashPointReport {

@@ -1,7 +1,7 @@
 /** Which rows of the table run, and in which order. */
 
 import { badUsage } from '../../../base/os/user-error.ts';
-import { BUSY, NO_FAULT } from '../../../sim/nemesis/catalogue.ts';
+import { BUSY, NO_FAULT } from '../../nemesis/catalogue.ts';
 import type { Row } from './row.ts';
 import type { Situation } from './situations.ts';
 

@@ -2,9 +2,9 @@
 
 import type { Budget } from '../../../base/os/budget.ts';
 import type { AcceptedKeys } from '../../../runner/search/accepted/accepted-keys.ts';
-import type { RoundChoice } from '../../../sim/nemesis/plan/expand.ts';
 import type { Expectation } from '../../../sim/scenario/expectation.ts';
 import type { Trial } from '../../explore/search/trial.ts';
+import type { RoundChoice } from '../../nemesis/plan/expand.ts';
 import type { Timers } from '../../services/baseline/find-timers.ts';
 import type { Symptom } from '../../services/reruns/cut-run.ts';
 import type { EarlierCause } from './earlier-cause.ts';

@@ -1,5 +1,5 @@
-import type { RoundChoice } from '../../../sim/nemesis/plan/expand.ts';
 import type { NearFinding } from '../../explore/search/near.ts';
+import type { RoundChoice } from '../../nemesis/plan/expand.ts';
 
 /** All causes of one saved scenario share its runs. */
 export interface SavedFaults {

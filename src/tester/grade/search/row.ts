@@ -3,17 +3,12 @@
 import type { Coverage } from '../../../runner/run/recovery/coverage.ts';
 import { addCoverage } from '../../../runner/run/recovery/coverage.ts';
 import type { AcceptedKeys } from '../../../runner/search/accepted/accepted-keys.ts';
-import { NEW_LEADERS } from '../../../sim/nemesis/catalogue.ts';
-import type { RoundChoice } from '../../../sim/nemesis/plan/expand.ts';
-import {
-  isBudgetSpent,
-  isTried,
-  mergeCrashPoints,
-  needsOtherLoad,
-} from '../../../sim/nemesis/tried-points.ts';
 import { isUnchecked } from '../../../sim/scenario/promises.ts';
 import type { CrashPoint, RareWork } from '../../../sim/scenario/rounds/scripts.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { NEW_LEADERS } from '../../nemesis/catalogue.ts';
+import type { RoundChoice } from '../../nemesis/plan/expand.ts';
+import { isBudgetSpent, isTried, mergeCrashPoints, needsOtherLoad } from '../../nemesis/tried-points.ts';
 import type { Column } from './checks.ts';
 import { COLUMNS, findColumn, getReadChecker, listModels } from './checks.ts';
 import type { RunGrade } from './graded-run.ts';

@@ -1,15 +1,15 @@
 /** The rows of a store's table: the generators that have a title, the actions, and the scenario's own rounds. */
 
 import { must } from '../../../base/lib/assert.ts';
-import { type CatalogueEntry, chooseRestart, listCatalogue } from '../../../sim/nemesis/catalogue.ts';
-import { listTargets, type Plan } from '../../../sim/nemesis/generator.ts';
-import { allows, isDestructive, takesMajority } from '../../../sim/nemesis/nemesis.ts';
-import type { RoundChoice } from '../../../sim/nemesis/plan/expand.ts';
-import { findObstacle } from '../../../sim/nemesis/plan/select.ts';
 import { JOIN, LEAVE } from '../../../sim/scenario/actions.ts';
 import type { RowRun } from '../../../sim/scenario/rounds/scripts.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
 import { SwarmRandom } from '../../../sim/scenario/swarm/swarm-random.ts';
+import { type CatalogueEntry, chooseRestart, listCatalogue } from '../../nemesis/catalogue.ts';
+import { listTargets, type Plan } from '../../nemesis/generator.ts';
+import { allows, isDestructive, takesMajority } from '../../nemesis/nemesis.ts';
+import type { RoundChoice } from '../../nemesis/plan/expand.ts';
+import { findObstacle } from '../../nemesis/plan/select.ts';
 
 export interface Situation {
   /** For files and scripts. */

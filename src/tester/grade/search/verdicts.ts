@@ -19,11 +19,11 @@
 import { assert } from '../../../base/lib/assert.ts';
 import { formatCount } from '../../../base/lib/words.ts';
 import type { Coverage } from '../../../runner/run/recovery/coverage.ts';
-import { BUSY } from '../../../sim/nemesis/catalogue.ts';
-import { isMissed } from '../../../sim/nemesis/tried-points.ts';
 import { RECOVERY_CHECKERS } from '../../../sim/scenario/expectation.ts';
 import type { CrashPoint } from '../../../sim/scenario/rounds/scripts.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { BUSY } from '../../nemesis/catalogue.ts';
+import { isMissed } from '../../nemesis/tried-points.ts';
 import { type Column, findColumn, findPromise, getReadChecker } from './checks.ts';
 import { listGaps } from './gaps.ts';
 import type { RunGrade } from './graded-run.ts';

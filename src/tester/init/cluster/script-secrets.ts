@@ -3,7 +3,7 @@
  * The script does not get the user's environment, so nothing can come from there.
  */
 import { posix } from 'node:path';
-import { listSkippedLines } from '../../../base/lib/env-file.ts';
+import { listSkippedLines } from '../../services/load/env-file.ts';
 import { SECRET_NAME } from '../../services/load/hide-secret.ts';
 import { listSecretParts } from '../../services/load/list-secrets.ts';
 import type { Folder } from '../folder.ts';

@@ -1,8 +1,8 @@
 import { isNode, isPair, visit } from 'yaml';
-import { interpolate } from '../../../base/lib/interpolate.ts';
 import type { InputBudget } from '../../../base/lib/limits.ts';
 import { badInput } from '../../../base/os/user-error.ts';
 import { parseYaml, toValue } from '../../../sim/scenario/file/parse-yaml.ts';
+import { interpolate } from '../../services/load/interpolate.ts';
 import type { Folder } from '../folder.ts';
 import { isIgnored } from '../ignored-files.ts';
 import { createOriginRule, listSettings, type Setting, withoutReferences } from '../origin-rule.ts';

@@ -1,8 +1,8 @@
 /** Finds the cause of what the judge has found. The terminal, the page and the key of a finding all use this one. */
 
-import { type Footprint, toKeyShape, toRow } from '../../../base/model/stored-data.ts';
 import type { DataAccess } from '../../services/traffic/exchange.ts';
 import { isOnFile } from '../../services/traffic/files.ts';
+import { type Footprint, toKeyShape, toRow } from '../../services/traffic/stored-data.ts';
 import { actsOn } from '../../services/traffic/units.ts';
 import { isWriteTo } from './chain.ts';
 import { hasOtherResult } from './changed-read.ts';

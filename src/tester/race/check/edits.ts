@@ -1,5 +1,5 @@
 /** Finds an edit that is overwritten by a client which had read the data before it. */
-import { type Row, subtract } from '../../../base/model/stored-data.ts';
+import { type Row, subtract } from '../../services/traffic/stored-data.ts';
 import { listColumn } from './noise.ts';
 import { isIgnored } from './normalize.ts';
 import { type Observation, reportsError } from './observation.ts';

@@ -1,5 +1,5 @@
 /** Compares a run in which a process was killed. Keys that expire are meant to outlast a kill, and do not count. */
-import { subtract, type TableChange } from '../../../base/model/stored-data.ts';
+import { subtract, type TableChange } from '../../services/traffic/stored-data.ts';
 import { matchData } from './compare.ts';
 import {
   listNewFiles,

@@ -1,5 +1,5 @@
 /** Recognizes the files that a killed process may leave without harm. */
-import { type Row, subtract, type TableChange } from '../../../base/model/stored-data.ts';
+import { type Row, subtract, type TableChange } from '../../services/traffic/stored-data.ts';
 import { listColumn } from './noise.ts';
 import { isRefused, type Observation } from './observation.ts';
 import { listSerial, type RaceCase } from './question.ts';

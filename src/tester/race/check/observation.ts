@@ -1,6 +1,7 @@
 /** What one run of a schedule has shown. It is plain data that survives JSON. */
-import type { Footprint, Row, TableChange } from '../../../base/model/stored-data.ts';
+
 import type { Exchange, Header } from '../../services/traffic/exchange.ts';
+import type { Footprint, Row, TableChange } from '../../services/traffic/stored-data.ts';
 import { getUnit } from '../../services/traffic/units.ts';
 
 export interface Observation {

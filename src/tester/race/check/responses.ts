@@ -1,6 +1,6 @@
 /** Compares the responses of a run with those that the same requests get one after the other. */
 
-import { subtract } from '../../../base/model/stored-data.ts';
+import { subtract } from '../../services/traffic/stored-data.ts';
 import { getUnit } from '../../services/traffic/units.ts';
 import { listWrongTables } from './compare.ts';
 import { listDifferences } from './differences.ts';

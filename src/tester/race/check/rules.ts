@@ -1,5 +1,5 @@
 /** The rules that excuse a deviation. The first that applies counts, and a deviation without one fails the run. */
-import { SOON_MS } from '../../../base/model/stored-data.ts';
+import { SOON_MS } from '../../services/traffic/stored-data.ts';
 import { matchRuns } from './compare.ts';
 import { hasHappened, isRepairedByRetry, leavesUnusedFile } from './kills.ts';
 import { listSessionFiles } from './leftovers.ts';

@@ -1,5 +1,5 @@
 /** Tells by their effects whether two successes do harm where every serial order has only one. */
-import { type Row, subtract, type TableChange } from '../../../base/model/stored-data.ts';
+import { type Row, subtract, type TableChange } from '../../services/traffic/stored-data.ts';
 import { matchRuns } from './compare.ts';
 import { ignoring, isIgnored, MIN_GIVEN_LENGTH, NEW, normalize } from './normalize.ts';
 import { type Response, toResponseTable } from './observation.ts';

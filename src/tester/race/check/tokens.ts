@@ -1,6 +1,6 @@
 /** Splits values into the parts that may be generated, and names the place at which each is stored. */
 import { countDays } from '../../../base/lib/calendar.ts';
-import type { Row } from '../../../base/model/stored-data.ts';
+import type { Row } from '../../services/traffic/stored-data.ts';
 
 export type Token =
   | { readonly kind: 'word' | 'number' | 'duration'; readonly text: string }

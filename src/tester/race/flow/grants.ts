@@ -1,11 +1,11 @@
 /** Finds the role of an account in the simulated database, and changes it. Names only choose what is tried. */
 
-import type { Row } from '../../../base/model/stored-data.ts';
 import type { DatabasePlan } from '../../../sim/scenario/services.ts';
 import { toShownPath } from '../../services/native/project.ts';
 import type { StoredTable, StoreReader } from '../../services/readers/reader.ts';
 import { openSqlite } from '../../services/readers/sqlite.ts';
 import { unlessRefused } from '../../services/readers/wire.ts';
+import type { Row } from '../../services/traffic/stored-data.ts';
 import type { Session } from '../play/session.ts';
 import { withReader } from '../stores/read-stores.ts';
 import { listDatabases } from './databases.ts';

@@ -1,8 +1,8 @@
 /** Sorts the values of a request by where its client has them from. */
 
-import type { Row } from '../../../base/model/stored-data.ts';
 import { isSafeMethod } from '../../services/explain/traffic/effects.ts';
 import { decodePercents } from '../../services/traffic/http.ts';
+import type { Row } from '../../services/traffic/stored-data.ts';
 import { toFieldName } from '../check/edits.ts';
 import type { RequestValues } from '../check/observation.ts';
 import type { FlowRequest } from './flow.ts';

@@ -1,6 +1,6 @@
-import { subtract, type TableChange } from '../../../base/model/stored-data.ts';
 import type { RaceActor, RaceSchedule, RaceStart } from '../../../sim/scenario/race-schedule.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { subtract, type TableChange } from '../../services/traffic/stored-data.ts';
 import type { ControlKind } from '../check/noise.ts';
 import type { Observation } from '../check/observation.ts';
 import type { TrialRecord } from '../finding.ts';

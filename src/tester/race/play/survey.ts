@@ -1,8 +1,8 @@
 /** What the search knows of a scenario before any trial. It is plain data. */
 
-import type { Row } from '../../../base/model/stored-data.ts';
 import { maskLabelled } from '../../../base/os/masker.ts';
 import type { WireProtocol } from '../../services/traffic/exchange.ts';
+import type { Row } from '../../services/traffic/stored-data.ts';
 import { listLongWords } from '../check/tokens.ts';
 import type { UnreadStore } from '../stores/read-stores.ts';
 import { type FlowRequest, listVariants } from './flow.ts';

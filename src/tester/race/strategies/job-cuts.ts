@@ -1,8 +1,8 @@
 /** Kills a worker between the writes of a job, which must then be done once, however late. */
 
-import { type Row, subtract } from '../../../base/model/stored-data.ts';
 import { type RaceSchedule, withSteps } from '../../../sim/scenario/race-schedule.ts';
 import { isOnFile } from '../../services/traffic/files.ts';
+import { type Row, subtract } from '../../services/traffic/stored-data.ts';
 import { listLastingRows } from '../check/observation.ts';
 import { isAccepted, isEffective, listClaimColumns, listRecoveryColumns } from '../jobs.ts';
 import { listCommitPoints } from './cuts.ts';

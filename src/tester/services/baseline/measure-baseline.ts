@@ -12,8 +12,6 @@ import { listAccesses, readRecovery } from '../../../runner/run/recovery/judge-r
 import { listIdleFunctions } from '../../../runner/run/recovery/judge-workload.ts';
 import { closeSimulation } from '../../../runner/run/simulation.ts';
 import type { Baseline, BaselineFailure, Norm, Obstacle } from '../../../sim/scenario/baseline.ts';
-import type { BaselineNeeds } from '../../../sim/scenario/expand/baseline.ts';
-import { lengthenTimeout } from '../../../sim/scenario/expand/baseline.ts';
 import type { CheckerName } from '../../../sim/scenario/expectation.ts';
 import { RECOVERY_CHECKERS } from '../../../sim/scenario/expectation.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
@@ -22,6 +20,8 @@ import { findAtomicWorkload } from '../../../sim/scenario/workload.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
 import { CustomProtocolError, ResponseLimitError } from '../../../systems/sandbox/custom-protocol-error.ts';
 import { summarizeError } from '../../../systems/sandbox/error-context.ts';
+import type { BaselineNeeds } from '../../scenario/expand/baseline.ts';
+import { lengthenTimeout } from '../../scenario/expand/baseline.ts';
 import type { NoteProgress } from '../hosting/services-code.ts';
 import { WorkloadRequests } from '../hosting/workload-requests.ts';
 import { learnDrifts } from '../responses/learn-changes.ts';

@@ -6,13 +6,11 @@ import { requestId } from '../../../base/model/ids.ts';
 import type { Operation } from '../../../base/model/operation.ts';
 import { writtenValue } from '../../../base/model/operation.ts';
 import type { AtomicClientsWorld, CallEvent } from '../../../sim/clients/atomic-clients.ts';
-import { borrowClient } from '../../../sim/clients/borrow-client.ts';
 import type { ClientOperation } from '../../../sim/clients/clients-world.ts';
 import type { Route } from '../../../sim/clients/cluster-client.ts';
 import { numberSession } from '../../../sim/clients/cluster-client.ts';
 import type { LeaderWorld } from '../../../sim/clients/leader-watch.ts';
 import { Members } from '../../../sim/clients/members.ts';
-import { padOperation } from '../../../sim/clients/padding.ts';
 import { RequestQueue } from '../../../sim/clients/request-queue.ts';
 import type { ServingNode } from '../../../sim/clients/serving-node.ts';
 import type { WatchRequest } from '../../../sim/clients/watchers.ts';
@@ -39,6 +37,8 @@ import type { AdapterCall } from '../kernel/program.ts';
 import { isServed } from '../responses/interpret.ts';
 import type { StoreExchange } from '../responses/response-kind.ts';
 import { WrittenValues } from '../responses/written-values.ts';
+import { borrowClient } from './borrow-client.ts';
+import { padOperation } from './busy/padding.ts';
 import type { KernelNode } from './kernel-node.ts';
 import {
   createActionCall,

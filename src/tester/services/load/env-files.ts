@@ -1,7 +1,6 @@
 import { statSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { attempt } from '../../../base/lib/attempt.ts';
-import { listSkippedLines, parseComposeEnv, parseNodeEnv } from '../../../base/lib/env-file.ts';
 import { mapTexts } from '../../../base/lib/json.ts';
 import { LIMITS, Quota } from '../../../base/lib/limits.ts';
 import { formatCount } from '../../../base/lib/words.ts';
@@ -10,6 +9,7 @@ import { readStart } from '../../../base/os/read-in-chunks.ts';
 import { badInput, withinLimits } from '../../../base/os/user-error.ts';
 import type { CommandPlan, ProcessPlan, WorkloadHostPlan } from '../../../sim/scenario/services.ts';
 import { quoteWord, splitCommand } from '../../../systems/process/command-words.ts';
+import { listSkippedLines, parseComposeEnv, parseNodeEnv } from './env-file.ts';
 
 /** `${envFile.NAME}` lets a scenario use a secret without holding it. `${envFile.NAME:key}` is a parameter of a URL. */
 export const ENV_REFERENCE = /\$\{envFile\.([^{}\s:]+)(?::([\w.-]+))?\}/g;

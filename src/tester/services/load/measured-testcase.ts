@@ -7,17 +7,17 @@ import { APPLICATION_FILE, WORKER_FLAGS } from '../../../base/os/home.ts';
 import { isInMacrotask } from '../../../base/os/run-in-macrotask.ts';
 import { maskSecrets } from '../../../base/os/secrets.ts';
 import { badInput, UserError } from '../../../base/os/user-error.ts';
-import { rescueLogs } from '../../../runner/open/rescue-logs.ts';
 import type { Testcase, TestcaseText } from '../../../runner/open/testcase.ts';
 import { type CodeFacts, mergeCodeFacts } from '../../../runner/search/pool/code-facts.ts';
-import type { RoundChoice } from '../../../sim/nemesis/plan/expand.ts';
 import type { Baseline } from '../../../sim/scenario/baseline.ts';
-import type { BaselineNeeds } from '../../../sim/scenario/expand/baseline.ts';
 import { findPlace } from '../../../sim/scenario/file/positions.ts';
 import { readYaml } from '../../../sim/scenario/file/yaml-text.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { RoundChoice } from '../../nemesis/plan/expand.ts';
+import type { BaselineNeeds } from '../../scenario/expand/baseline.ts';
 import { runsServices } from '../../scenario/runs-services.ts';
 import { BASELINE_SEED, measureBaseline } from '../baseline/measure-baseline.ts';
+import { rescueLogs } from '../report/rescue-logs.ts';
 import { createProgressNotes } from './progress-notes.ts';
 
 declare module '../../../runner/open/testcase.ts' {

@@ -2,7 +2,7 @@
  * Leaves out what BullMQ records of how it got its jobs done, which depends on timing. What stays says which jobs
  * were added, and in which state they are. Source: its scripts in `src/commands`.
  */
-import type { Row } from '../../../base/model/stored-data.ts';
+import type { Row } from '../traffic/stored-data.ts';
 
 /** The counter of IDs also counts an attempt to add a job that exists. */
 const INTERNAL_KEYS = ['id', 'pc', 'marker', 'stalled', 'stalled-check'];

@@ -3,9 +3,9 @@ import { isUtf8 } from 'node:buffer';
 import { createHash } from 'node:crypto';
 import { lstatSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { type Row, toFileShape, toRow } from '../../../base/model/stored-data.ts';
 import { isPlaceholder } from '../native/host-folder.ts';
 import { toShownPath } from '../native/project.ts';
+import { type Row, toFileShape, toRow } from '../traffic/stored-data.ts';
 import type { StoredTable, StoreReader } from './reader.ts';
 import { StoreError } from './wire.ts';
 

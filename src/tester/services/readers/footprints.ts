@@ -2,9 +2,10 @@
  * Follows the names in a statement through a catalogue, to the tables that it may use. A name stands for all
  * relations that have it, in any schema and letter case, so no search path or setting of a connection matters.
  */
-import type { Footprint } from '../../../base/model/stored-data.ts';
+
 import type { Command, RowChange } from '../traffic/exchange.ts';
 import { describeSql } from '../traffic/sql/describe-sql.ts';
+import type { Footprint } from '../traffic/stored-data.ts';
 import type { Catalog, Relation } from './catalog.ts';
 
 /** A footprint in the making. */

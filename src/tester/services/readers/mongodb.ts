@@ -1,7 +1,8 @@
 /** Reads the collections of MongoDB. Source: its manual, "MongoDB Wire Protocol". */
-import { type Row, toRow } from '../../../base/model/stored-data.ts';
+
 import { type BsonValue, readDocument } from '../traffic/bson.ts';
 import { Fields } from '../traffic/bytes.ts';
+import { type Row, toRow } from '../traffic/stored-data.ts';
 import type { Relation } from './catalog.ts';
 import type { StoredTable, StoreReader } from './reader.ts';
 import { createFinalMessage, createFirstMessage } from './scram.ts';

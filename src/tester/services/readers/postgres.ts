@@ -1,5 +1,5 @@
 /** Reads each database of PostgreSQL that the application has connected to. */
-import type { TableSchema } from '../../../base/model/stored-data.ts';
+import type { TableSchema } from '../traffic/stored-data.ts';
 import type { ForeignKey, Relation } from './catalog.ts';
 import {
   END_BLOCKERS,

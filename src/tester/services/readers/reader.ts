@@ -1,5 +1,5 @@
 /** What the readers of all stores offer. A record is a row in the reader's own encoding, and is parsed only if needed. */
-import { addValue, type Row, type TableSchema } from '../../../base/model/stored-data.ts';
+import { addValue, type Row, type TableSchema } from '../traffic/stored-data.ts';
 import type { Catalog } from './catalog.ts';
 import type { Sequence } from './sequences.ts';
 

@@ -1,7 +1,7 @@
 /** Reads the keys of Redis, as one table for each shape of key. Source: its "Serialization protocol". */
 
 import { isUtf8 } from 'node:buffer';
-import { addValue, type Row, SOON_MS, toKeyShape, toRow } from '../../../base/model/stored-data.ts';
+import { addValue, type Row, SOON_MS, toKeyShape, toRow } from '../traffic/stored-data.ts';
 import { formatBytes } from '../traffic/values.ts';
 import { dropInternalFields, findQueuePrefix, isBookkeeping } from './bullmq.ts';
 import { MAX_SMALL_ROWS, type StoredTable, type StoreReader } from './reader.ts';

@@ -1,9 +1,10 @@
 /** Statements on files. Each thread has a connection to `FILE_PORT` of its own host for them, which only observers see. */
-import { toFileShape } from '../../../base/model/stored-data.ts';
+
 import type { FileStatement, FileVerb } from '../../../sim/trace/file-watch.ts';
 import { expectThat, type Parsing } from './bytes.ts';
 import { type Conversation, createCommand, type ProtocolParser } from './conversation.ts';
 import type { DataAccess, Exchange } from './exchange.ts';
+import { toFileShape } from './stored-data.ts';
 import { formatBytes, toLine } from './values.ts';
 
 export const FILE_PORT = 0;

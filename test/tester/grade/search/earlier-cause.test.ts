@@ -2,9 +2,9 @@
 
 import test from 'ava';
 import { Budget } from '../../../../src/base/os/budget.ts';
-import { withScripts } from '../../../../src/sim/nemesis/interpreter.ts';
 import { describeUnseen, listCauses } from '../../../../src/tester/grade/report/causes.ts';
 import { EarlierCause, hasSameCause } from '../../../../src/tester/grade/search/earlier-cause.ts';
+import { withScripts } from '../../../../src/tester/nemesis/interpreter.ts';
 import { failure, grade, PASSED, TESTED } from './mock-grading.ts';
 
 const TITLES = {

@@ -1,10 +1,10 @@
 /** Which rows get crashes around an action or a timer. */
 
 import test from 'ava';
-import { createCrashPoint } from '../../../../src/sim/nemesis/tried-points.ts';
 import { createGrid, summarizeRow } from '../../../../src/tester/grade/report/grid.ts';
 import { describeVerdict } from '../../../../src/tester/grade/report/sentences.ts';
-import { toCall } from '../../../sim/nemesis/mock-cluster.ts';
+import { createCrashPoint } from '../../../../src/tester/nemesis/tried-points.ts';
+import { toCall } from '../../nemesis/mock-cluster.ts';
 import { failure, grade, LOST } from './mock-grading.ts';
 
 const POINTS = ['truncate log after a', 'sync log after b'].map((name) => ({

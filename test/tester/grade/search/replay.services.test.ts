@@ -8,7 +8,7 @@ import { withTrial } from '../../../../src/tester/explore/search/trial.ts';
 import { createGradeExecutor, toGrader } from '../../../../src/tester/grade/grade-tasks.ts';
 import { listSituations, planRun } from '../../../../src/tester/grade/search/situations.ts';
 import { loadTestcase } from '../../../../src/tester/load.ts';
-import { TACTICS } from '../../../sim/nemesis/mock-cluster.ts';
+import { TACTICS } from '../../nemesis/mock-cluster.ts';
 import { loadCluster } from '../../services/hosting/small-cluster.ts';
 import { formatStoreScenario, LOG_STORE } from './stores.ts';
 

@@ -2,10 +2,10 @@
 
 import test from 'ava';
 import { formatScenario } from '../../../../src/runner/open/parse/format-scenario.ts';
-import { Interpreter } from '../../../../src/sim/nemesis/interpreter.ts';
 import { listSituations, planRun } from '../../../../src/tester/grade/search/situations.ts';
+import { Interpreter } from '../../../../src/tester/nemesis/interpreter.ts';
 import { readScenarioFile } from '../../../../src/tester/scenario/read.ts';
-import { playDry } from '../../../sim/nemesis/play-dry.ts';
+import { playDry } from '../../nemesis/play-dry.ts';
 import { parse } from './mock-grading.ts';
 
 /** Returns the acts of a row's run in which no write is ever acknowledged. */

@@ -4,7 +4,7 @@ import test from 'ava';
 import { PLAIN } from '../../../../src/runner/report/terminal/paint.ts';
 import { describeVerdict } from '../../../../src/tester/grade/report/sentences.ts';
 import { formatGradeReport } from '../../../../src/tester/grade/report/terminal.ts';
-import { toCall } from '../../../sim/nemesis/mock-cluster.ts';
+import { toCall } from '../../nemesis/mock-cluster.ts';
 import { failure, grade, LOST, TESTED } from './mock-grading.ts';
 
 test('when the time is over, exactly the promised rows still run', async (t) => {

@@ -1,6 +1,6 @@
-import { type TableChange, toRow } from '../../../../src/base/model/stored-data.ts';
 import { measureNoise } from '../../../../src/tester/race/check/noise.ts';
 import type { DataRules } from '../../../../src/tester/race/check/normalize.ts';
+import { type TableChange, toRow } from '../../../../src/tester/services/traffic/stored-data.ts';
 
 export function change(
   name: string,

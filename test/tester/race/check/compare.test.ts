@@ -1,9 +1,9 @@
 import test from 'ava';
 import seedrandom from 'seedrandom';
-import { type TableChange, toKeyShape } from '../../../../src/base/model/stored-data.ts';
 import { matchData } from '../../../../src/tester/race/check/compare.ts';
 import { extendNoise, measureNoise, mergeNoise } from '../../../../src/tester/race/check/noise.ts';
 import type { DataRules } from '../../../../src/tester/race/check/normalize.ts';
+import { type TableChange, toKeyShape } from '../../../../src/tester/services/traffic/stored-data.ts';
 import { change, measure } from './changes.ts';
 
 const isSame = (a: TableChange[], b: TableChange[], rules: DataRules) =>

@@ -1,5 +1,4 @@
 import test from 'ava';
-import { toRow } from '../../../../src/base/model/stored-data.ts';
 import { listVersions } from '../../../../src/tester/race/check/edits.ts';
 import { judge } from '../../../../src/tester/race/check/judge.ts';
 import { listLostValues } from '../../../../src/tester/race/check/lost-values.ts';
@@ -11,6 +10,7 @@ import {
 } from '../../../../src/tester/race/check/observation.ts';
 import { listQueried } from '../../../../src/tester/race/profile.ts';
 import { haveOverlapped } from '../../../../src/tester/race/strategies/batched-orders.ts';
+import { toRow } from '../../../../src/tester/services/traffic/stored-data.ts';
 import { change, measure } from './changes.ts';
 
 type Reply = number | null | (Partial<Response> & { readonly body?: object });

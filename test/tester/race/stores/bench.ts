@@ -1,7 +1,6 @@
 /** A real server, to which a test sends statements from the host of a client. */
 import type { ExecutionContext } from 'ava';
 import { must } from '../../../../src/base/lib/assert.ts';
-import type { Footprint, Row } from '../../../../src/base/model/stored-data.ts';
 import { runInMacrotask } from '../../../../src/base/os/run-in-macrotask.ts';
 import { dropSnapshots } from '../../../../src/runner/run/snapshots.ts';
 import { loadTestcase } from '../../../../src/tester/load.ts';
@@ -10,6 +9,7 @@ import { Session } from '../../../../src/tester/race/play/session.ts';
 import { listStores, openWire } from '../../../../src/tester/race/stores/read-stores.ts';
 import { type Baseline, Stores, type Visit } from '../../../../src/tester/race/stores/stores.ts';
 import type { Wire } from '../../../../src/tester/services/readers/wire.ts';
+import type { Footprint, Row } from '../../../../src/tester/services/traffic/stored-data.ts';
 import { writeProject } from '../../services/hosting/run-project.ts';
 
 const [SERVER, CLIENT] = [1, 2];

@@ -1,6 +1,6 @@
 import { defineCompoundFault } from './compound-fault.ts';
 
-/** Defines the `burst` entry of scenario files. `sim/clients/bursts.ts` carries it out. */
+/** Defines the `burst` entry of scenario files. `tester/services/hosting/busy/bursts.ts` carries it out. */
 export const burst = defineCompoundFault({
   helpText: 'up to six clients of a workload on services work on the same keys with almost no pause',
   fields: ({ integer, optional, required, share }) => ({

@@ -2,10 +2,6 @@
 
 import { must } from '../../../../base/lib/assert.ts';
 import { sortActs } from '../../../../runner/shrink/act-groups.ts';
-import { allowsProbes } from '../../../../sim/nemesis/client.ts';
-import { withScripts } from '../../../../sim/nemesis/interpreter.ts';
-import type { Moment } from '../../../../sim/nemesis/moments.ts';
-import type { RoundChoice } from '../../../../sim/nemesis/plan/expand.ts';
 import type { Act } from '../../../../sim/scenario/act.ts';
 import { HEAL_ACT_NUMBER } from '../../../../sim/scenario/expand/acts.ts';
 import { FIRST_SWARM_ACT_NUMBER } from '../../../../sim/scenario/expand/expansion.ts';
@@ -13,6 +9,10 @@ import { RECOVERY_FAILOVERS } from '../../../../sim/scenario/rounds/limits.ts';
 import type { Tactics } from '../../../../sim/scenario/rounds/scripts.ts';
 import type { Scenario } from '../../../../sim/scenario/scenario.ts';
 import { extendLoad } from '../../../../sim/scenario/workload.ts';
+import { allowsProbes } from '../../../nemesis/client.ts';
+import { withScripts } from '../../../nemesis/interpreter.ts';
+import type { Moment } from '../../../nemesis/moments.ts';
+import type { RoundChoice } from '../../../nemesis/plan/expand.ts';
 
 export interface RoundsPlan {
   /** `plain` has the rounds that a sweep would run, and `repeated` looks for an earlier finding. */

@@ -2,7 +2,6 @@
 
 import { Dice } from '../../../../base/lib/random.ts';
 import { writtenValue } from '../../../../base/model/operation.ts';
-import { Bursts } from '../../../../sim/clients/bursts.ts';
 import type { RequestQueue } from '../../../../sim/clients/request-queue.ts';
 import type { Burst } from '../../../../sim/scenario/act.ts';
 import type { Preempt, Withhold } from '../../../../sim/scenario/faults/hosts/host-controls.ts';
@@ -15,6 +14,7 @@ import type { Kernel } from '../../kernel/kernel.ts';
 import { Preemption } from '../../kernel/preemption.ts';
 import type { KernelNode } from '../kernel-node.ts';
 import { noteMissedFault } from '../missed-fault.ts';
+import { Bursts } from './bursts.ts';
 import { ValueHolds } from './value-holds.ts';
 
 export class BusyMachine {

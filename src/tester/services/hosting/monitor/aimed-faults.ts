@@ -10,11 +10,11 @@ import {
   type ProcessEffect,
   type Survey,
 } from '../../../../sim/scenario/faults/aimed/aimed-fault.ts';
-import { describeAimedFault, describePlace } from '../../../../sim/scenario/faults/aimed/describe.ts';
 import type { WatchedSocket } from '../../kernel/monitor.ts';
 import type { Gate, ReadGates } from '../../kernel/read-gates.ts';
 import type { Message } from '../../traffic/connection-follower.ts';
 import type { ByteRange } from '../../traffic/exchange.ts';
+import { describeAimedFault, describePlace } from '../describe-aim.ts';
 import type { MonitoredHosts } from './hosts.ts';
 import type { WatchedConnection } from './watched-connection.ts';
 

@@ -1,12 +1,12 @@
 /** Runs the watches of a workload through the adapter's function `watch`. */
 
 import { requestId, key as toKey } from '../../../../base/model/ids.ts';
-import { unpadValue } from '../../../../sim/clients/padding.ts';
 import type { RequestQueue } from '../../../../sim/clients/request-queue.ts';
 import type { WatchRequest } from '../../../../sim/clients/watchers.ts';
 import type { Host } from '../../../../sim/world/host.ts';
 import { CustomProtocolError } from '../../../../systems/sandbox/custom-protocol-error.ts';
 import type { AdapterCall } from '../../kernel/program.ts';
+import { unpadValue } from '../busy/padding.ts';
 import { toCallStart, type WorkloadSender } from './sender.ts';
 
 /** A watch that has ended is opened again after this long. */

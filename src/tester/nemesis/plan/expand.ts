@@ -1,0 +1,184 @@
+/**
+ * Expands `swarm.rounds` into fields that a file could state itself: faults, a load that lasts as long as they do,
+ * `heal` and `recovery`. Scripts add their acts during the run.
+ */
+
+import { must } from '../../../base/lib/assert.ts';
+import type { Baseline } from '../../../sim/scenario/baseline.ts';
+import { expandEntries } from '../../../sim/scenario/expand/acts.ts';
+import { CONVERGE_TICKS } from '../../../sim/scenario/expand/schedule.ts';
+import { planWorkload } from '../../../sim/scenario/expand/workload.ts';
+import type { FaultEntry } from '../../../sim/scenario/faults/entry-types.ts';
+import { SHORTEST_LATENCY } from '../../../sim/scenario/faults/links/latency-shape.ts';
+import type { ScenarioFile } from '../../../sim/scenario/file/scenario-fields.ts';
+import {
+  DEFAULT_RECOVERY_TICKS,
+  describeFailover,
+  MAX_FAILOVER_TICKS,
+  MIN_FAILOVER_TICKS,
+} from '../../../sim/scenario/rounds/failover.ts';
+import type { RoundLimits } from '../../../sim/scenario/rounds/limits.ts';
+import type { RowRun } from '../../../sim/scenario/rounds/scripts.ts';
+import type { SwarmKind } from '../../../sim/scenario/swarm/kinds.ts';
+import { SwarmRandom } from '../../../sim/scenario/swarm/swarm-random.ts';
+import { planServices } from '../../scenario/expand/services.ts';
+import { allowsProbes } from '../client.ts';
+import { needsScripts } from '../start-scripts.ts';
+import { planBusyLimits } from './busy.ts';
+import { describeCluster, listRoundKinds } from './cluster.ts';
+import { planLoad } from './load.ts';
+import { Schedule } from './schedule.ts';
+import { mixRounds, selectRow } from './select.ts';
+
+declare module '../../../sim/scenario/file/scenario-fields.ts' {
+  interface ExtensionSections {
+    /** Set for a file with `swarm.rounds`. */
+    readonly expandRounds?: (file: ScenarioFile, seed: number, baseline: Baseline) => ScenarioFile;
+    /** Set once they have been expanded. */
+    readonly roundLimits?: RoundLimits;
+  }
+}
+
+/** Scripts send requests of their own at the moments that matter. */
+const REQUESTS_PER_FAILOVER = { usual: 3, scripted: 2 };
+/** While hosts wait for a timer, the load sends only its first requests. */
+const IDLE_INTERVAL_TICKS = 3_600_000;
+const MAX_SPEED_UP = 4;
+const FAILOVERS_PER_RECOVERY = 20;
+
+/** Other rounds for a scenario than those that its file states. */
+export interface RoundChoice {
+  readonly kinds: readonly SwarmKind[];
+  readonly actions: readonly string[];
+  readonly keepsMajority: boolean;
+  /** Turns the busy machine off. */
+  readonly isQuiet?: boolean;
+  /** By default, as many as in the file. */
+  readonly count?: number;
+  /** By default, the generators are mixed. */
+  readonly plan?: RowRun;
+}
+
+/** Lets `buildScenario` expand the rounds of a file, or the chosen ones in their place. */
+export function withRounds(file: ScenarioFile, choice?: RoundChoice): ScenarioFile {
+  const { swarm } = file;
+  if (swarm?.rounds === undefined) return file;
+  if (choice === undefined) return { ...file, expandRounds };
+  const { kinds, actions, keepsMajority: majority, isQuiet, count: rounds = swarm.rounds, plan } = choice;
+  // A store may need its scripted requests, such as one that creates a table.
+  const isSetUp = ({ entryKind, at = 0 }: FaultEntry): boolean =>
+    entryKind === 'operation' &&
+    file.faults.every((other) => other.entryKind === 'operation' || at < (other.at ?? 0));
+  const hasKills = listRoundKinds(file, swarm, describeCluster(file, swarm)).includes('kill');
+  return {
+    ...file,
+    swarm: {
+      ...swarm,
+      faults: [...kinds],
+      actions: [...actions],
+      majority,
+      rounds,
+      ...(isQuiet && { busy: false }),
+    },
+    fieldsInFile: [...file.fieldsInFile, 'swarm.faults', 'swarm.majority'],
+    faults: file.faults.filter(isSetUp),
+    expandRounds: (...values) =>
+      expandRounds(
+        ...values,
+        plan && { ...plan, hasShutdowns: hasShutdowns(file), hasKills: hasKills && !plan.rare },
+      ),
+  };
+}
+
+function hasShutdowns(file: ScenarioFile): boolean {
+  const { swarm, faults, fieldsInFile } = file;
+  const actions = planServices(file).flatMap(({ process }) => Object.entries(process?.actions ?? {}));
+  return (
+    actions.some(([name, action]) => action.stopped && swarm?.actions?.includes(name) !== false) ||
+    faults.some((entry) => entry.entryKind === 'signal' && entry.name === 'SIGTERM') ||
+    (fieldsInFile.includes('swarm.faults') && swarm?.faults.includes('term') === true)
+  );
+}
+
+function expandRounds(file: ScenarioFile, seed: number, baseline: Baseline, row?: RowRun): ScenarioFile {
+  const swarm = must(file.swarm, 'a swarm');
+  const isStated = (field: string): boolean => file.fieldsInFile.includes(field);
+  const { operationTicks = 0, startTicks = 0, ownerCount = 1 } = baseline;
+  const failover =
+    swarm.failover ?? baseline.failover ?? Math.max(CONVERGE_TICKS[file.profile], operationTicks);
+  const failoverTicks = failover === 'none' ? Math.max(MIN_FAILOVER_TICKS, operationTicks) : failover;
+  const cluster = describeCluster(file, swarm);
+  // A stated time at the floor may stand for any shorter one.
+  const measuredTicks = failoverTicks > MIN_FAILOVER_TICKS ? failoverTicks : (baseline.takeoverTicks ?? 0);
+  const limits = {
+    ...cluster,
+    kinds: listRoundKinds(file, swarm, cluster),
+    failoverTicks,
+    busy: planBusyLimits(file, cluster, measuredTicks),
+    hasDefaultPace: !isStated('workload.every') && !isStated('workload.think'),
+  };
+  const recoveryTicks =
+    file.recovery ?? Math.max(DEFAULT_RECOVERY_TICKS, FAILOVERS_PER_RECOVERY * failoverTicks);
+  const [count, random] = [must(swarm.rounds, 'rounds'), new SwarmRandom(seed)];
+  const plan = { limits, baseline, recoveryTicks, attempt: 0, random };
+  const listed = isStated('swarm.faults') ? limits.kinds : [];
+  const selected = row ? selectRow(row, plan) : mixRounds(count, seed, plan, listed);
+  const mayProbe =
+    row || allowsProbes(must(planWorkload({ ...file, workload: planLoad(file, cluster, 1) }), 'a workload'));
+  const pace =
+    REQUESTS_PER_FAILOVER[mayProbe && selected.flat().some(({ play }) => play) ? 'scripted' : 'usual'];
+  // A host that refuses most keys needs more requests, to accept as many writes during a fault.
+  const every = selected.flat().some(({ isSlow }) => isSlow)
+    ? Math.max(MIN_FAILOVER_TICKS, failoverTicks)
+    : Math.ceil(failoverTicks / (pace * Math.min(ownerCount, MAX_SPEED_UP)));
+  const isIdle = row?.rare !== undefined && !row.rare.action;
+  // Faults before the first election would meet no data.
+  const load = {
+    ...(startTicks > failoverTicks / 2 && { start: startTicks }),
+    ...(baseline.canDelete && { deletes: true }),
+    ...planLoad(file, cluster, every),
+    ...(isIdle && { every: IDLE_INTERVAL_TICKS }),
+  };
+  const { entries, rounds, lastTick } = new Schedule(selected, count, seed, {
+    // The script of rare work starts its action itself.
+    ...{ file, cluster: row?.rare ? { ...limits, actions: [] } : limits, random, isRow: row !== undefined },
+    startTick: must(planWorkload({ ...file, workload: load }), 'a workload').startTick,
+    takeoverTicks: failover === 'none' ? MAX_FAILOVER_TICKS : 0,
+    intervalTicks: isIdle ? 1 : Math.max(1, load.every ?? load.think ?? 0),
+  });
+  // In mixed rounds a stated pace holds, and so does the number of clients if it is stated or the store's client sees it.
+  const isFixed = ['clients', 'adapter', 'command'].some((field) => isStated(`workload.${field}`));
+  const senders =
+    row || (limits.hasDefaultPace && !isFixed) ? 'extra' : limits.hasDefaultPace ? 'idle' : 'none';
+  const ownEntries = expandEntries(file, { seed, hostCount: file.cluster.nodes });
+  const healTick =
+    ownEntries.reduce((tick, entry) => Math.max(tick, entry.lastTick), lastTick) + failoverTicks;
+  const { loss, duplicate, ...network } = file.network;
+  // The writes of a continued run only drive the store to its remaining crash points.
+  const isHurried = row?.crashPoints !== undefined;
+  return {
+    ...file,
+    // The rounds are the only faults that nobody has asked for by name.
+    network: {
+      ...network,
+      ...(file.services && { batches: network.batches ?? (isHurried ? 'always' : 'final-reads') }),
+      ...(isHurried && !isStated('network') && !isStated('swarm.latency') && { latency: SHORTEST_LATENCY }),
+      ...(loss && (isStated('network') || isStated('swarm.loss')) && { loss }),
+      ...(duplicate && (isStated('network') || isStated('swarm.duplicate')) && { duplicate }),
+    },
+    workload: load,
+    roundLimits: { ...limits, scripts: needsScripts(rounds, row) ? { rounds, senders, row } : undefined },
+    faults: [...file.faults, ...entries],
+    heal: { at: healTick, play: true },
+    recovery: recoveryTicks,
+    remarks: [
+      ...file.remarks,
+      ...(baseline.failover === undefined ? [] : [describeFailover(baseline.failover)]),
+      ...(isStated('workload.operations')
+        ? [
+            'operations has no effect, because the load lasts as long as the rounds; every or think sets its pace',
+          ]
+        : []),
+    ],
+  };
+}

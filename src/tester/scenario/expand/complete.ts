@@ -1,0 +1,82 @@
+/** Adds what the tester's fields say to the workload and the scenario that `sim` has planned. */
+
+import type { Baseline } from '../../../sim/scenario/baseline.ts';
+import { RECOVERY_CHECKERS, UNCHECKED } from '../../../sim/scenario/expectation.ts';
+import type { FileExtension } from '../../../sim/scenario/extension.ts';
+import type { ScenarioFile } from '../../../sim/scenario/file/scenario-fields.ts';
+import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { splitRaceField } from '../../../sim/scenario/services.ts';
+import { isAtomicKind, ONCE_SHARE, type WorkloadPlan } from '../../../sim/scenario/workload.ts';
+import { lengthenTimeout, withBaseline } from './baseline.ts';
+import { planStartup } from './services.ts';
+import { listTargets } from './workload-hosts.ts';
+
+/** These are in the plans of the workload's hosts. */
+const HOST_FIELDS = ['adapter', 'http', 'tcp', 'command', 'grpc', 'hosts', 'env'];
+
+export function completeWorkload(plan: WorkloadPlan, file: ScenarioFile): WorkloadPlan {
+  const { workload, services } = file;
+  if (workload === undefined || services === undefined) return plan;
+  // The adapter of a load that only writes need not be able to read, unless a checker wants that.
+  const needsReads = file.expect.some(
+    ({ checker, wanted }) =>
+      wanted !== UNCHECKED && (checker === 'register' || RECOVERY_CHECKERS.includes(checker)),
+  );
+  const canRead = workload.adapter === undefined || workload.reads.numerator > 0 || needsReads;
+  // A crash at a point is over so soon that the load would overwrite all that it has lost.
+  const hasPoint = file.savedBy === undefined && file.faults.some((entry) => 'point' in entry);
+  const fields = Object.entries(plan).filter(([name]) => !HOST_FIELDS.includes(name));
+  return {
+    ...(hasPoint && { once: ONCE_SHARE }),
+    ...(((file.end === undefined && canRead) || isAtomicKind(workload.kind)) && { finalReads: true }),
+    ...(!(workload.adapter ?? workload.command) && { connections: 'kept' }),
+    ...(Object.fromEntries(fields) as Partial<WorkloadPlan> as WorkloadPlan),
+    target: listTargets(file, workload),
+    startTick: workload.start ?? (planStartup(file)?.timeFrom === 'ready' ? 0 : plan.startTick),
+  };
+}
+
+export const completeScenario: FileExtension['completeScenario'] = (
+  planned,
+  { written, drawn },
+  measured,
+) => {
+  const { workload, network, system, seed } = planned;
+  const { addresses, reads, batches } = drawn.network;
+  const startup = planStartup(drawn);
+  const stalls = drawn.network.stalls ?? getDefaultStalls(drawn, startup, seed);
+  const scenario: Scenario = {
+    ...planned,
+    ...(startup && { startup }),
+    ...(drawn.race && splitRaceField(drawn.race)),
+    ...(drawn.blocking && { blocking: drawn.blocking }),
+    network: {
+      ...network,
+      ...(addresses && { addresses }),
+      ...(reads && { reads }),
+      ...(batches && batches !== 'never' && { batches }),
+      ...(stalls !== undefined && { stalls }),
+    },
+    workload:
+      workload && written.workload?.timeout === undefined
+        ? { ...workload, timeoutTicks: lengthenTimeout(workload.timeoutTicks, measured) }
+        : workload,
+    ...(system && drawn.swarm && drawn.heal === undefined && { hasDefaultHeal: true }),
+    ...(system && drawn.roundLimits && { roundLimits: drawn.roundLimits }),
+    ...(drawn.responses && { responses: drawn.responses }),
+    remarks: [...planned.remarks, ...(system?.listRemarks(planned) ?? [])],
+  };
+  const baseline: Baseline | undefined =
+    typeof drawn.baseline === 'object' ? { ...measured, norm: drawn.baseline } : measured;
+  return baseline === undefined ? scenario : withBaseline(scenario, baseline);
+};
+
+/** The first seed shows an application at its best. */
+function getDefaultStalls(
+  file: ScenarioFile,
+  startup: Scenario['startup'],
+  seed: number,
+): boolean | undefined {
+  if (file.services !== undefined && file.swarm !== undefined) return file.swarm.rounds === undefined;
+  return startup && seed !== 1;
+}

@@ -1,0 +1,8 @@
+import { listUnfilled } from '../../sim/scenario/placeholders.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { listShellRemarks } from '../../sim/scenario/shell-syntax.ts';
+
+/** Returns remarks on the placeholders and the shell syntax of services that nothing expands. */
+export function listSettingRemarks({ hosts }: Pick<Scenario, 'hosts'>): readonly string[] {
+  return [...listUnfilled(hosts), ...listShellRemarks(hosts)];
+}
