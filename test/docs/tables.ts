@@ -4,7 +4,7 @@ import { storeLimits } from './tables/limits.ts';
 import { memberTable } from './tables/members.ts';
 import { raceRuleTable } from './tables/race-rules.ts';
 import { controllerTable, parameterTable, routeTable } from './tables/routes.ts';
-import { faultTable, fieldTable, settingsTable } from './tables/scenario-fields.ts';
+import { faultTable, fieldTable, serviceFieldTable, settingsTable } from './tables/scenario-fields.ts';
 
 /** Tables that pages take from the code, by the name in `<!-- name:begin -->` and `<!-- name:end -->`. */
 const TABLES: Readonly<Record<string, () => string>> = {
@@ -16,10 +16,13 @@ const TABLES: Readonly<Record<string, () => string>> = {
   'workload-fields': () => fieldTable('workload'),
   'swarm-fields': () => fieldTable('swarm'),
   'settings-fields': settingsTable,
-  'fault-fields': faultTable,
+  'fault-fields': () => faultTable(false),
+  'service-fields': serviceFieldTable,
+  'service-faults': () => faultTable(true),
+  'service-checkers': () => checkerTable(true),
   'partition-shapes': partitionTable,
   profiles: profileTable,
-  checkers: checkerTable,
+  checkers: () => checkerTable(false),
   'race-rules': raceRuleTable,
   'store-limits': storeLimits,
   'node-routes': routeTable,

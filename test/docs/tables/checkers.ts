@@ -9,11 +9,21 @@ import { listAllowedValues } from '../../../src/sim/scenario/file/expectation-fi
 import { PROFILES } from '../../../src/sim/scenario/file/guide.ts';
 import { code, plain, table } from './table.ts';
 
+const SERVICE_CHECKERS = [
+  'no-panic',
+  'clients',
+  'races',
+  'no-hang',
+  'exercised',
+  'fully-simulated',
+  'workload',
+];
+
 /** What each checker demands, and what a scenario may claim of it. */
-export function checkerTable(): string {
+export function checkerTable(isOfServices: boolean): string {
   return table(
     ['checker', 'what it checks', 'other values in `expect`', 'notes'],
-    CHECKER_NAMES.map((checker) => [
+    CHECKER_NAMES.filter((checker) => SERVICE_CHECKERS.includes(checker) === isOfServices).map((checker) => [
       code(checker),
       plain(CHECKER_MEANINGS[checker]),
       listAllowedValues(checker)
@@ -23,7 +33,7 @@ export function checkerTable(): string {
       [
         REQUIRED_STORE_CHECKERS.includes(checker) ? 'on by default' : '',
         checker === 'register' ? '`promised` by default' : '',
-        PROTOCOL_CHECKERS.includes(checker) ? 'also for custom protocols' : '',
+        PROTOCOL_CHECKERS.includes(checker) && !isOfServices ? 'also for custom protocols' : '',
       ]
         .filter((when) => when !== '')
         .join('; '),

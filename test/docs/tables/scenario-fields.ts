@@ -14,24 +14,42 @@ const HOST = `a host, n1 to n${MAX_HOST_COUNT}`;
 /** What all faults have in common. */
 const SHARED = ['at', 'until', 'number', 'fault'];
 
-/** The fields of a scenario file, or those below one of them. */
+/** The faults that are refused without services. */
+const SERVICE_FAULTS = ['signal', 'kill', 'action', 'preempt', 'withhold', 'aim', 'burst'];
+const SERVICE_FIELDS = Object.values(TESTER_FIELDS).flatMap(Object.keys);
+/** How the meaning of any other field begins if only services take it. */
+const FOR_SERVICES =
+  /^(for services|with rounds on services|with rounds: allowed actions|with `point`|with workload)/;
+
+type Row = readonly string[];
+
+/** The fields of a scenario file, or those below one of them, without those that only services take. */
 export function fieldTable(below?: string): string {
+  return table(HEAD, listRows(below, '', false));
+}
+
+/** The fields that `fieldTable` leaves out. */
+export function serviceFieldTable(): string {
+  const nested = ['network', 'workload', 'swarm'].flatMap((below) => listRows(below, `${below}.`, true));
+  return table(HEAD, [...listRows(undefined, '', true), ...nested]);
+}
+
+function listRows(below: string | undefined, path: string, isOfServices: boolean): readonly Row[] {
   const all = fieldsOf(createOutline(createFileSchema(MAX_HOST_COUNT, TESTER_FIELDS)));
+  const added = below === 'workload' ? Object.keys(TESTER_FIELDS.workload) : [];
   if (below === undefined)
-    return table(
-      HEAD,
-      all.map((field) => rowOf(field, '')),
-    );
+    return all
+      .filter(({ name }) => SERVICE_FIELDS.includes(name) === isOfServices)
+      .map((field) => rowOf(field, path));
   const { value } = must(
     all.find(({ name }) => name === below),
     `the field ${below}`,
   );
-  return table(
-    HEAD,
-    // The fields of a transport repeat for each route, and have a page of their own.
-    fieldsOf(value).flatMap((field) =>
-      API_FIELDS.includes(field.name) ? [rowOf(field, '')] : rowsOf(field, ''),
-    ),
+  return (
+    fieldsOf(value)
+      .filter(({ name, helpText }) => (added.includes(name) || FOR_SERVICES.test(helpText)) === isOfServices)
+      // The fields of a transport repeat for each route, and have a page of their own.
+      .flatMap((field) => (API_FIELDS.includes(field.name) ? [rowOf(field, path)] : rowsOf(field, path)))
   );
 }
 
@@ -71,29 +89,37 @@ function formatDefaults(name: string): string {
   return [format('drill'), ...others.map((profile) => `${profile} ${format(profile)}`)].join(', ');
 }
 
-/** Each fault, and below it the fields that it takes. */
-export function faultTable(): string {
+/** Each fault, and below it the fields that it takes: either those that only services take, or all others. */
+export function faultTable(isOfServices: boolean): string {
   const forms = Object.entries(createEntrySchemas(MAX_HOST_COUNT));
   const firstFaultByRow = new Map<string, string>();
   const rows = forms.flatMap(([what, { helpText, fieldNames, schema }]) => {
     const [own, ...others] = fieldsOf(createOutline(schema)).filter(({ name }) => !SHARED.includes(name));
     const inner = own === undefined ? [] : belowOf(own, `${what}.`);
     const until = fieldNames.includes('until') ? '; takes `until`' : '';
-    const options = [...inner, ...others.flatMap((field) => rowsOf(field, ''))];
+    const isOwn = SERVICE_FAULTS.includes(what) === isOfServices;
+    const options = [...inner, ...others.flatMap((field) => rowsOf(field, ''))].filter(
+      ([, meaning = '']) => (SERVICE_FAULTS.includes(what) || FOR_SERVICES.test(meaning)) === isOfServices,
+    );
+    if (!isOwn && options.length === 0) return [];
     // An option is described under the first fault that has it.
     const repeated = options.filter((row) => firstFaultByRow.has(row.join()));
     const home = firstFaultByRow.get(repeated[0]?.join() ?? '');
     const shared = repeated.filter((row) => repeated.length > 1 && firstFaultByRow.get(row.join()) === home);
     for (const row of options) if (!repeated.includes(row)) firstFaultByRow.set(row.join(), what);
     return [
-      [`**${code(what)}**`, plain(helpText) + until, own === undefined ? '' : allowedIn(own), ''],
+      isOwn
+        ? [`**${code(what)}**`, plain(helpText) + until, own === undefined ? '' : allowedIn(own), '']
+        : [`**${code(what)}**`, '[as without services](scenarios.md#faults), and with these options', '', ''],
       ...options.filter((row) => !shared.includes(row)),
       ...(shared.length === 0
         ? []
         : [[shared.map(([name]) => name).join(', '), `as for \`${home}\``, '', '']]),
     ];
   });
-  return table(HEAD, rows);
+  return isOfServices
+    ? table(HEAD, rows).replaceAll('](#hosts)', '](scenarios.md#hosts)')
+    : table(HEAD, rows);
 }
 
 function rowsOf(field: OutlineField, path: string): readonly (readonly string[])[] {
