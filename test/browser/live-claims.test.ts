@@ -314,7 +314,7 @@ inBrowser('a cache shows capacity, use, evictions and holders, and counts no exp
     return (await cards(page).first().innerText()).includes('1 cached') || undefined;
   });
   await card(page, 1, '0 cached');
-  for (const name of ['Random data', 'Remove n4', 'Add a node']) {
+  for (const name of ['Random data', 'Remove n4']) {
     await page.getByRole('button', { name }).click();
     t.regex(await page.locator('dialog[open]').innerText(), /have a capacity.*evict/);
     await page.getByRole('button', { name: 'Cancel' }).click();

@@ -119,15 +119,7 @@ const sendSignal = (action: string, node: number) =>
   runOperation(`${action} n${node}`, 'POST', `/cluster/nodes/${node}/${action}`);
 
 const EVICTION_WARNING =
-  'The nodes have a capacity, so a change of the ring evicts all values that were written before the newest evicted one, however often they are read.';
-
-function confirmAdd() {
-  if (!hasCapacity(cards.value)) return void addNode();
-  confirmDialog.value?.open(
-    { title: 'Add a node?', text: EVICTION_WARNING, action: 'Add a node' },
-    () => void addNode(),
-  );
-}
+  'The nodes have a capacity, so this evicts the node’s values that were written before the newest evicted one, however often they are read.';
 
 function confirmRemove(node: number) {
   const leftCount = stayingNodes.value.filter((id) => id !== node).length;
@@ -220,7 +212,7 @@ function handleSignal(action: 'pause' | 'continue' | 'kill', node: number) {
         <div class="head">
           <h2 id="nodes">Nodes</h2>
           <p class="small" role="status">{{ operationStatus }}</p>
-          <button type="button" data-add @click="confirmAdd">Add a node</button>
+          <button type="button" data-add @click="addNode">Add a node</button>
         </div>
         <LostNodes :lost="lostOwners" @remove="confirmRemoveLost" />
         <LiveCards
