@@ -32,10 +32,10 @@ export function loadVariants(folder: string, fields: object): (seed: number, mor
       ...(program === undefined ? {} : { program }),
     });
   const base = load({});
-  const { protocol } = base.build(1);
+  const { system } = base.build(1);
   return (seed, more = {}) => ({
     ...load(more, base.source.program).build(seed),
-    ...(protocol && { protocol }),
+    ...(system && { system }),
   });
 }
 
