@@ -164,6 +164,10 @@ const USUAL: readonly CatalogueEntry[] = [
     title: 'all hosts lose power',
     generator: phases(
       hit('crash', 'all', 1),
+      when(
+        ({ baseline }) => baseline.canDelete === true,
+        hit('crash', 'all', BRIEF, { play: 'after-deletion' }),
+      ),
       when(mayStall, fault('disk', 'all', 1)),
       inTurn('crash', 'leader'),
       inTurn('crash', 'one'),

@@ -10,6 +10,7 @@ import * as requests from './generators/requests.ts';
 const SCRIPTS: Readonly<Record<NonNullable<Round['play' | 'requests']>, outages.Script>> = {
   outage: outages.onAcknowledgement(outages.takeDown),
   'sudden-outage': outages.takeDown,
+  'after-deletion': outages.takeDownAfterDeletion,
   'in-turn': outages.onAcknowledgement(outages.failInTurn),
   'new-leaders': outages.onAcknowledgement(outages.isolateNewLeaders),
   'short-write': outages.onAcknowledgement(outages.cutWriteShort),

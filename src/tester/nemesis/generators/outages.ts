@@ -62,6 +62,18 @@ export function* takeDown(
   yield* context.wait(until + 1);
 }
 
+/** Hits the target at the acknowledgement of a deletion, before the sync of a later write can cover it. */
+export function* takeDownAfterDeletion(stage: Stage, round: Round): Ticks {
+  const { context, client } = stage;
+  yield* context.wait(round.at - 3 * context.stepTicks);
+  const key = client.writeChangeable().at(-1);
+  yield* context.wait(round.at - 2 * context.stepTicks);
+  const request = client.nextRequest;
+  if (key) client.change(key);
+  yield* context.wait(round.at, () => context.findOutcome(request) === 'ok');
+  yield* takeDown(stage, round);
+}
+
 /** Hits each new leader at its first acknowledgement, and brings back the old one at that moment. */
 export function* isolateNewLeaders(stage: Stage, round: Round): Ticks {
   const { context, nemesis, client } = stage;

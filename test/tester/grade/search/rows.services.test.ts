@@ -42,6 +42,22 @@ test('a stalled disk returns in its row, and shows a store that never recovers f
   t.like(await runRow(t, 'disk', text, readOnly), { failures: [{ checker: 'recovery' }] });
 });
 
+test('all hosts lose power right after a deletion, which shows a store that syncs only other writes', async (t) => {
+  const text = formatStoreScenario({ env: 'SYNC: on' }).replace(
+    'once: 1, tcp: {',
+    "tcp: { delete: '{key} gone',",
+  );
+  // It syncs what an earlier process has left, before it serves that.
+  const sound = `${LOG_STORE} fs.fsyncSync(log);`.replace(
+    "values.get(key) ?? 'not found'",
+    "(values.get(key) ?? 'gone').replace('gone', 'not found')",
+  );
+  t.like(await runRow(t, 'crash-all', text, sound), { failures: [] });
+  const lazy = sound.replace('process.env.SYNC', "value !== 'gone'");
+  const { failures } = await runRow(t, 'crash-all', text, lazy);
+  t.is(failures[0]?.checker, 'acknowledged-writes');
+});
+
 test('no replica dies for good where every host has a copy', async (t) => {
   t.is(await runRow(t, 'deaths', formatStoreScenario({ hosts: 2 }), PAIR_STORE), 'every host has a copy');
 });
