@@ -132,8 +132,12 @@ export function describeUntested(scenario: Scenario, end: WorkloadEnd): CommonNo
     return { kind: 'untested', text };
   }
   if (end.unsentCount === 0 || scenario.recoveryTicks !== undefined) return undefined;
+  // `end` alone would turn the final reads off.
+  const advice = end.hasFinalReads
+    ? 'set a later end together with finalReads: true, or fewer operations'
+    : 'set a later end';
   const reason = end.hasListener
-    ? 'the run has ended; set a later end'
+    ? `the run has ended; ${advice}`
     : 'no host of its target listens at the end';
   return {
     kind: 'warned',
