@@ -3,7 +3,10 @@
  * is read, so that it goes on showing its failure, and so that no other code has to know of releases.
  */
 
+import { RELEASE } from '../../runner/open/parse/format-scenario.ts';
+import { type Expectation, UNCHECKED } from '../../sim/scenario/expectation.ts';
 import type { FaultEntry } from '../../sim/scenario/faults/entry-types.ts';
+import { hasFinalReads } from '../../sim/scenario/file/check-final-reads.ts';
 import type { ScenarioFile } from '../../sim/scenario/file/scenario-fields.ts';
 import { FIRST_BURST_ID, FIRST_PROBE_ID } from '../../sim/scenario/workload.ts';
 
@@ -43,7 +46,19 @@ const CHANGED_DEFAULTS: readonly ChangedDefault[] = [
       },
   },
   { since: '0.14.0', restore: ({ faults }) => ({ faults: faults.map(markIfAdded) }) },
+  { since: '0.14.0', restore: (file) => file.savedBy !== RELEASE && { expect: keepFinalReadsChecked(file) } },
 ];
+
+/** A stated `linearizable` checked the final reads itself, so no line for another checker excused them. */
+function keepFinalReadsChecked(file: ScenarioFile): readonly Expectation[] {
+  const { services, baseline, expect } = file;
+  const register = expect.find(({ checker }) => checker === 'register')?.wanted;
+  if (!services || !hasFinalReads(file) || (register !== 'linearizable' && register !== 'holds'))
+    return expect;
+  const hasDenyingHosts = typeof baseline === 'object' && baseline.denying > 0;
+  const checkers = ['acknowledged-writes', ...(hasDenyingHosts ? [] : ['convergence'])];
+  return expect.filter(({ checker, wanted }) => wanted !== UNCHECKED || !checkers.includes(checker));
+}
 
 /** Only its ID showed that a user had added a request in a fork. */
 function markIfAdded(entry: FaultEntry): FaultEntry {
