@@ -32,6 +32,14 @@ test('an answer is judged by a checker, or excused by a line', (t) => {
   });
 });
 
+test('a read of the load is excused by a model that compares only the last reads', (t) => {
+  t.deepEqual(account([{ checker: 'register' }], [{ checker: 'register', wanted: 'convergent' }]), {
+    ...OTHERS,
+    judged: { register: 1 },
+    excused: { 'register: convergent': 1 },
+  });
+});
+
 test('any other answer makes the run undecided', (t) => {
   const ledger = account([{ checker: 'register', vacuous: true }]);
   t.deepEqual(ledger, { ...OTHERS, unjudged: 2 });

@@ -119,7 +119,8 @@ function enterCalls(
 
 function enterRequests(run: Run, rows: readonly JudgedRow[]): readonly Entry[] {
   const { trace, scenario, clients } = run;
-  const assigned = assignReads({ ...run, wanted: findStated(scenario, 'register')?.wanted ?? 'holds' });
+  const wanted = findStated(scenario, 'register')?.wanted ?? 'holds';
+  const assigned = assignReads({ ...run, wanted });
   const inHistory = new Set(clients.events);
   return listRequests(trace).map(({ id, requested: [call], replied: [reply], gaveUp }): Entry => {
     if (call === undefined || reply === undefined || gaveUp.length > 0) return { kind: 'unknown' };
@@ -134,6 +135,8 @@ function enterRequests(run: Run, rows: readonly JudgedRow[]): readonly Entry[] {
     const other = assigned.get(id);
     if (other !== undefined) return findJudge([other], rows, scenario);
     const isOfLoad = call.position < (trace.recoveryBegan?.position ?? Infinity);
+    // That model compares only the last reads.
+    if (isRead && isOfLoad && wanted === 'convergent') return { kind: 'excused', by: `register: ${wanted}` };
     const entry = findJudge(
       isRead && isOfLoad ? ['register'] : ['register', 'acknowledged-writes'],
       rows,
