@@ -25,9 +25,11 @@ export function completeWorkload(plan: WorkloadPlan, file: ScenarioFile): Worklo
   const canRead = workload.adapter === undefined || workload.reads.numerator > 0 || needsReads;
   // A crash at a point is over so soon that the load would overwrite all that it has lost.
   const hasPoint = file.savedBy === undefined && file.faults.some((entry) => 'point' in entry);
+  // Some seed of a swarm would overwrite all keys before it reads one, and be undecided. Rounds plan their own load.
+  const hasShortFaults = file.swarm !== undefined && file.swarm.rounds === undefined;
   const fields = Object.entries(plan).filter(([name]) => !HOST_FIELDS.includes(name));
   return {
-    ...(hasPoint && { once: ONCE_SHARE }),
+    ...((hasPoint || hasShortFaults) && { once: ONCE_SHARE }),
     ...(((file.end === undefined && canRead) || isAtomicKind(workload.kind)) && { finalReads: true }),
     ...(!(workload.adapter ?? workload.command) && { connections: 'kept' }),
     ...(Object.fromEntries(fields) as Partial<WorkloadPlan> as WorkloadPlan),
