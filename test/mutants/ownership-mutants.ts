@@ -214,8 +214,8 @@ const HANDING_OVER: readonly Mutant[] = [
   {
     name: 'handed-over-to-newcomers-only',
     file: 'src/store/node/repair/handover.ts',
-    find: 'targets: isMoved ? newReplicas.filter((replica) => replica !== self) : [],',
-    replace: 'targets: isMoved ? newReplicas.filter((replica) => replica === self && replica !== self) : [],',
+    find: '? newReplicas.filter((replica) => replica !== self) : [],',
+    replace: '? newReplicas.filter((replica) => replica === self && replica !== self) : [],',
     breaks: 'a replica that stays one is not asked whether it holds what a change hands over',
   },
   {
