@@ -19,6 +19,8 @@ export interface FileExtension {
   readonly migrate: (file: ScenarioFile) => ScenarioFile;
   /** Returns no hosts unless the file has a `system`. */
   readonly planHosts: (file: ScenarioFile) => readonly HostPlan[];
+  /** Returns the names of the services that a workload goes to. */
+  readonly listTargets: (file: ScenarioFile) => readonly string[];
   readonly planStartup: (file: ScenarioFile) => StartupPlan | undefined;
   readonly completeWorkload: (plan: WorkloadPlan, file: ScenarioFile) => WorkloadPlan;
   /** Returns the file with the faults of its swarm, or undefined if the usual ones apply. */

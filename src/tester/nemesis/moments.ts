@@ -3,6 +3,7 @@
  * for a while. That leaves out heartbeats and the steady load, and keeps elections, catching up and snapshots.
  */
 
+import { cut, isText } from '../../base/lib/readable-text.ts';
 import { toPlainText } from '../../base/lib/terminal-codes.ts';
 import { RANDOM_VALUE_LENGTH } from '../../sim/clients/draw-operation.ts';
 import type { RoundLimits } from '../../sim/scenario/rounds/limits.ts';
@@ -12,7 +13,6 @@ import { findServer } from '../../sim/trace/event.ts';
 import type { SocketEvent } from '../../sim/trace/socket-event.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 import type { SecretMasks } from '../../sim/world/simulation-options.ts';
-import { cut, isText } from '../services/traffic/readable-text.ts';
 
 /** Something that a server has just done. */
 export interface Moment {

@@ -14,7 +14,7 @@ import { SwarmRandom } from '../../sim/scenario/swarm/swarm-random.ts';
 import { withRounds } from '../nemesis/plan/expand.ts';
 import { completeScenario, completeWorkload } from './expand/complete.ts';
 import { planServicesWithReruns, planStartup } from './expand/services.ts';
-import { countWorkloadHosts } from './expand/workload-hosts.ts';
+import { countWorkloadHosts, listTargets } from './expand/workload-hosts.ts';
 import { checkRecovery } from './file/check-recovery.ts';
 import { checkServiceFields } from './file/check-services.ts';
 import { findHostNames } from './file/service-fields.ts';
@@ -33,6 +33,7 @@ export const TESTER_EXTENSION: FileExtension = {
   },
   migrate: migrateScenario,
   planHosts: planServicesWithReruns,
+  listTargets: (file) => listTargets(file, file.workload ?? {}),
   planStartup,
   completeWorkload,
   drawFaults(file, seed, baseline) {

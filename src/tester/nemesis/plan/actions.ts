@@ -7,7 +7,7 @@ import type { FaultEntry } from '../../../sim/scenario/faults/entry-types.ts';
 import type { ScenarioFile } from '../../../sim/scenario/file/scenario-fields.ts';
 import type { RoundLimits } from '../../../sim/scenario/rounds/limits.ts';
 import type { SwarmRandom } from '../../../sim/scenario/swarm/swarm-random.ts';
-import { planServices } from '../../scenario/expand/services.ts';
+import { planServiceHosts } from './cluster.ts';
 import { ENTRIES_PER_ROUND } from './forms.ts';
 
 /** The entries of actions are numbered after those of all rounds. */
@@ -47,7 +47,7 @@ export function drawSerialActions(
 ): readonly (SerialActions | undefined)[] {
   const serial = cluster.actions.filter(({ isSerial }) => isSerial);
   if (serial.length === 0) return [];
-  const plans = planServices(file);
+  const plans = planServiceHosts(file);
   const members = new Set(cluster.servers.filter((host) => !isStandby(plans, host)));
   const joinTurn = serial.findIndex(({ name }) => name === JOIN);
   const queue = rotate(serial, isRow ? Math.max(0, joinTurn) : seed).map(({ name, hosts }) => ({

@@ -1,5 +1,6 @@
 /** Which hosts the rounds of a scenario may hit, and with which faults. */
 
+import { must } from '../../../base/lib/assert.ts';
 import { majorityOf } from '../../../base/lib/numbers.ts';
 import { getLargerQuorum } from '../../../base/model/quorums.ts';
 import { listActions, listMembers } from '../../../sim/scenario/actions.ts';
@@ -10,19 +11,22 @@ import type { ScenarioFile } from '../../../sim/scenario/file/scenario-fields.ts
 import type { SwarmRanges } from '../../../sim/scenario/file/swarm-fields.ts';
 import { MIN_FAILOVER_TICKS } from '../../../sim/scenario/rounds/failover.ts';
 import type { RoundCluster } from '../../../sim/scenario/rounds/limits.ts';
+import type { HostPlan } from '../../../sim/scenario/scenario.ts';
 import type { SwarmKind } from '../../../sim/scenario/swarm/kinds.ts';
 import { SwarmRandom } from '../../../sim/scenario/swarm/swarm-random.ts';
-import { planServices } from '../../scenario/expand/services.ts';
-import { listTargets } from '../../scenario/expand/workload-hosts.ts';
 import { drawEntries, numberEntries } from './forms.ts';
 
 /** None of these destroys durable data or moves a clock. */
 const DEFAULT_KINDS: readonly SwarmKind[] = ['crash', 'kill', 'pause', 'partition', 'disk'];
 
+export function planServiceHosts(file: ScenarioFile): readonly HostPlan[] {
+  return must(file.extension, 'an extension').planHosts(file);
+}
+
 export function describeCluster(file: ScenarioFile, swarm: SwarmRanges): RoundCluster {
   const keepsMajority = swarm.majority && file.fieldsInFile.includes('swarm.majority');
   const { targets, servers, victims } = sortHosts(file);
-  const plans = planServices(file);
+  const plans = planServiceHosts(file);
   const actions = listActions(plans).filter(({ name }) => swarm.actions?.includes(name) ?? true);
   const groups = victims
     .map((hosts) => ({
@@ -75,11 +79,11 @@ function sortHosts(
     const hosts = listHosts({ hostCount: file.cluster.nodes });
     return { targets: hosts, servers: hosts, victims: [hosts] };
   }
-  const plans = planServices({ services });
+  const plans = planServiceHosts(file);
   const findHosts = (names: readonly string[]): readonly number[] =>
     plans.flatMap(({ number, process }) => (process && names.includes(process.service) ? [number] : []));
   const names = Object.keys(services);
-  const targetNames = listTargets(file, file.workload ?? {});
+  const targetNames = must(file.extension, 'an extension').listTargets(file);
   const others = names.filter((name) => !targetNames.includes(name));
   // Services of one host each, such as node1, node2 and node3, count as one cluster.
   const singles = others.filter((name) => findHosts([name]).length === 1);

@@ -21,11 +21,10 @@ import type { RoundLimits } from '../../../sim/scenario/rounds/limits.ts';
 import type { RowRun } from '../../../sim/scenario/rounds/scripts.ts';
 import type { SwarmKind } from '../../../sim/scenario/swarm/kinds.ts';
 import { SwarmRandom } from '../../../sim/scenario/swarm/swarm-random.ts';
-import { planServices } from '../../scenario/expand/services.ts';
 import { allowsProbes } from '../client.ts';
 import { needsScripts } from '../start-scripts.ts';
 import { planBusyLimits } from './busy.ts';
-import { describeCluster, listRoundKinds } from './cluster.ts';
+import { describeCluster, listRoundKinds, planServiceHosts } from './cluster.ts';
 import { planLoad } from './load.ts';
 import { Schedule } from './schedule.ts';
 import { mixRounds, selectRow } from './select.ts';
@@ -92,7 +91,7 @@ export function withRounds(file: ScenarioFile, choice?: RoundChoice): ScenarioFi
 
 function hasShutdowns(file: ScenarioFile): boolean {
   const { swarm, faults, fieldsInFile } = file;
-  const actions = planServices(file).flatMap(({ process }) => Object.entries(process?.actions ?? {}));
+  const actions = planServiceHosts(file).flatMap(({ process }) => Object.entries(process?.actions ?? {}));
   return (
     actions.some(([name, action]) => action.stopped && swarm?.actions?.includes(name) !== false) ||
     faults.some((entry) => entry.entryKind === 'signal' && entry.name === 'SIGTERM') ||

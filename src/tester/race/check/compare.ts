@@ -1,7 +1,7 @@
 /** Compares the changes of a run with those of runs that are known to be right. */
 
+import { isText } from '../../../base/lib/readable-text.ts';
 import { addToList, getOrAddNumber } from '../../../check/collections.ts';
-import { isText } from '../../services/traffic/readable-text.ts';
 import { subtract, type TableChange } from '../../services/traffic/stored-data.ts';
 import { listColumn } from './noise.ts';
 import { type DataRules, NEW, type NormalRow, normalize } from './normalize.ts';

@@ -1,7 +1,7 @@
 /** Writes a flow as a script for people to read and edit. All text from a description or a response is quoted here. */
 
+import { cut } from '../../../base/lib/readable-text.ts';
 import { maskText } from '../../../base/os/secrets.ts';
-import { cut } from '../../services/traffic/readable-text.ts';
 import { nameOperation } from './description.ts';
 import type { Draft, Refusal, Server } from './draft.ts';
 import { findNoun, toWords } from './known-values.ts';

@@ -1,7 +1,7 @@
 /** Reads `information_schema`, as far as MySQL and MariaDB share it. Joins there are slow, so they are made here. */
 import { isUtf8 } from 'node:buffer';
+import { isText } from '../../../base/lib/readable-text.ts';
 import type { RowChange } from '../traffic/exchange.ts';
-import { isText } from '../traffic/readable-text.ts';
 import type { Catalog, ForeignKey, Relation } from './catalog.ts';
 import { parseRecord } from './mysql-client.ts';
 import { type StoredTable, zipRow } from './reader.ts';

@@ -1,7 +1,7 @@
+import { cut } from '../../../base/lib/readable-text.ts';
 import type { Paint } from '../../../runner/report/terminal/paint.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
 import type { TrafficStory } from '../explain/traffic/traffic-story.ts';
-import { cut } from '../traffic/readable-text.ts';
 
 /** The width that the columns share. A line has one entry, so that may reach into the next column. */
 const TOTAL_WIDTH = 88;

@@ -1,7 +1,7 @@
 /** Reads BSON. Source: bsonspec.org. */
 
+import { cut } from '../../../base/lib/readable-text.ts';
 import { expectThat, Fields } from './bytes.ts';
-import { cut } from './readable-text.ts';
 import { decodeUtf8, formatBytes, formatTime, MASK, MAX_TEXT_LENGTH, toHex } from './values.ts';
 
 /** `text` compares equal for equal values, and `literal` is how MongoDB's shell writes them. */

@@ -1,5 +1,6 @@
 /** MongoDB's protocol, without compression. Source: its "Wire Protocol" and "Database Commands". */
 
+import { cut } from '../../../base/lib/readable-text.ts';
 import {
   asDocument,
   type BsonDocument,
@@ -13,7 +14,6 @@ import {
 import { type ByteStream, expectThat, Fields, type Parsing } from './bytes.ts';
 import { type Conversation, createCommand, type OpenExchange, type ProtocolParser } from './conversation.ts';
 import type { Command, DataAccess, ErrorClass, ExchangeResult, Meaning } from './exchange.ts';
-import { cut } from './readable-text.ts';
 import {
   createChangeResult,
   createErrorResult,

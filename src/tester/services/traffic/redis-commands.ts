@@ -1,7 +1,7 @@
 /** Which keys a command of Redis reads and writes. `@ioredis/commands` has the output of its `COMMAND`. */
 import { exists, getKeyIndexes, hasFlag } from '@ioredis/commands';
+import { cut } from '../../../base/lib/readable-text.ts';
 import type { Command, DataAccess, ExchangeRole, Meaning } from './exchange.ts';
-import { cut } from './readable-text.ts';
 import { MASK, MAX_TEXT_LENGTH, toLine } from './values.ts';
 
 /** They may use keys that they do not name. */

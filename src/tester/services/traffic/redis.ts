@@ -1,9 +1,9 @@
 /** The protocol of Redis, RESP2 and RESP3. Source: its "Serialization protocol specification". */
 import { Queue } from '../../../base/lib/queue.ts';
+import { cut } from '../../../base/lib/readable-text.ts';
 import { type ByteStream, expectThat, type Parsing } from './bytes.ts';
 import type { Conversation, OpenExchange, ProtocolParser } from './conversation.ts';
 import type { ExchangeResult, ValueText } from './exchange.ts';
-import { cut } from './readable-text.ts';
 import { describeRedisCommand } from './redis-commands.ts';
 import { createErrorResult, formatBytes, MAX_ROWS, MAX_VALUE_LENGTH, toLine } from './values.ts';
 

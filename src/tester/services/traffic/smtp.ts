@@ -1,8 +1,8 @@
 /** SMTP. Source: RFC 5321. A mail counts as a call like one by HTTP, and the commands around it as set-up. */
 import { Queue } from '../../../base/lib/queue.ts';
+import { cut } from '../../../base/lib/readable-text.ts';
 import { expectThat, type Parsing } from './bytes.ts';
 import { type Conversation, createCommand, type OpenExchange, type ProtocolParser } from './conversation.ts';
-import { cut } from './readable-text.ts';
 import { formatBytes, MAX_TEXT_LENGTH, toLine } from './values.ts';
 
 export const MAIL_SHAPE = 'MAIL /messages';

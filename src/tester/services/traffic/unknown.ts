@@ -1,7 +1,7 @@
+import { isText } from '../../../base/lib/readable-text.ts';
 import { formatCount } from '../../../base/lib/words.ts';
 import { type Conversation, createCommand, type OpenExchange } from './conversation.ts';
 import type { ByteRange, Side } from './exchange.ts';
-import { isText } from './readable-text.ts';
 import { decodeUtf8, MAX_VALUE_LENGTH, toLine } from './values.ts';
 
 /** Shows traffic as bytes. An exchange is what the client sends, and what the server sends next. */

@@ -1,8 +1,8 @@
 /** Turns bytes into text for people, within limits. */
 
+import { cut, isText } from '../../../base/lib/readable-text.ts';
 import { formatCount } from '../../../base/lib/words.ts';
 import type { ErrorClass, ExchangeResult, ValueText } from './exchange.ts';
-import { cut, isText } from './readable-text.ts';
 
 /** What stands for a password. */
 export const MASK = '***';

@@ -1,6 +1,6 @@
 /** Words the steps of a story of services for the terminal, and folds repeats. */
 
-import { cut } from '../../traffic/readable-text.ts';
+import { cut } from '../../../../base/lib/readable-text.ts';
 import { toLine } from '../../traffic/values.ts';
 import type {
   ConnectionChange,

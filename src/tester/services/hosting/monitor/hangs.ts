@@ -1,7 +1,7 @@
 /** Finds the requests, promises and clients that never finish. */
 
+import { cut } from '../../../../base/lib/readable-text.ts';
 import type { PendingTimer } from '../../kernel/kernel.ts';
-import { cut } from '../../traffic/readable-text.ts';
 import type { MonitoredHosts } from './hosts.ts';
 import type { WatchedConnection } from './watched-connection.ts';
 

@@ -4,8 +4,8 @@
  * understand is left out, which only widens an access.
  */
 
+import { cut } from '../../../../base/lib/readable-text.ts';
 import type { DataAccess, ValueText } from '../exchange.ts';
-import { cut } from '../readable-text.ts';
 import { MAX_ROWS, MAX_VALUE_LENGTH } from '../values.ts';
 import { getWord, isSymbol, type SqlNode, splitAt } from './tokens.ts';
 

@@ -1,5 +1,5 @@
+import { cut } from '../../../../base/lib/readable-text.ts';
 import type { Command, ExchangeRole, ValueText } from '../exchange.ts';
-import { cut } from '../readable-text.ts';
 import { formatLiteral, MASK, MAX_TEXT_LENGTH, toLine } from '../values.ts';
 import { AccessFinder } from './accesses.ts';
 import { describeMeaning } from './meaning.ts';
