@@ -141,7 +141,6 @@ const REASONS = {
     ['describeFailover', SETTING],
     ['operations has no effect', SETTING],
   ],
-  'sim/scenario/build.ts': [['listSettingRemarks', SETTING]],
   'sim/scenario/placeholders.ts': [['is not filled in', SETTING]],
   'sim/scenario/shell-syntax.ts': [
     ['advice', SETTING],
@@ -175,7 +174,9 @@ const REASONS = {
     ['changed no file', 'a repair or a compaction may find nothing to do'],
     ['JOIN', 'a cluster may refuse a change of members during a fault; its other members are checked'],
   ],
+  'tester/scenario/expand/complete.ts': [['listRemarks', SETTING]],
   'runner/run/recovery/ledger.ts': [
+    ['register:', 'the scenario names a model that compares only the last reads'],
     ['reads: 0', 'the scenario asks for no reads; a fault without a later read leaves the run undecided'],
     ['overtaken', 'the first attempt of the write is judged'],
     ['line.checker', 'a line of `expect` allows it'],
