@@ -1,7 +1,7 @@
 /** The failure of a default check says how to turn that check off. */
 
 import { UNCHECKED } from '../../sim/scenario/expectation.ts';
-import { formatExpect, isDefault, listPromises } from '../../sim/scenario/promises.ts';
+import { findStated, formatExpect, isDefault, listPromises } from '../../sim/scenario/promises.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { CheckerInput } from './checker-input.ts';
 import { findKeptModel } from './judge-register.ts';
@@ -24,10 +24,7 @@ export function reportImpliedFailures(
   }));
   // A read that misses a lost write is no second failure.
   const isConsequence = ({ checker, witness }: JudgedRow): boolean =>
-    hasLoss &&
-    checker === 'register' &&
-    witness !== undefined &&
-    failed.some((one) => one.checker === checker);
+    hasLoss && checker === 'register' && witness !== undefined && !findStated(scenario, checker);
   const shown = rows.filter((row) => !isConsequence(row));
   const first = shown.find((row) => row.witness && failed.some(({ checker }) => checker === row.checker));
   // The failure of a baseline has such a line already.
