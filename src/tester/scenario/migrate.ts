@@ -3,7 +3,6 @@
  * is read, so that it goes on showing its failure, and so that no other code has to know of releases.
  */
 
-import { RELEASE } from '../../runner/open/parse/format-scenario.ts';
 import { type Expectation, UNCHECKED } from '../../sim/scenario/expectation.ts';
 import type { FaultEntry } from '../../sim/scenario/faults/entry-types.ts';
 import { hasFinalReads } from '../../sim/scenario/file/check-final-reads.ts';
@@ -46,7 +45,7 @@ const CHANGED_DEFAULTS: readonly ChangedDefault[] = [
       },
   },
   { since: '0.14.0', restore: ({ faults }) => ({ faults: faults.map(markIfAdded) }) },
-  { since: '0.14.0', restore: (file) => file.savedBy !== RELEASE && { expect: keepFinalReadsChecked(file) } },
+  { since: '0.14.0', restore: (file) => ({ expect: keepFinalReadsChecked(file) }) },
 ];
 
 /** A stated `linearizable` checked the final reads itself, so no line for another checker excused them. */
