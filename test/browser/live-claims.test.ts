@@ -307,8 +307,11 @@ inBrowser('a cache shows capacity, use, evictions and holders, and counts no exp
   await page.locator('[data-key]').blur();
   for (const node of holders) await card(page, node, 'holds the selected key');
   t.is(await page.getByText('holds the selected key').count(), holders.length);
-  await page.locator('[data-action="get"]').click();
-  await page.locator('[data-record]', { hasText: 'evicted' }).first().waitFor();
+  // The holders learn of the eviction only from a read whose quorum has the evicting replica.
+  await until('a read that meets the eviction', async () => {
+    await page.locator('[data-action="get"]').click();
+    return (await page.locator('[data-record]', { hasText: 'evicted' }).count()) > 0 || undefined;
+  });
   await until('a cached copy', async () => {
     await send('GET', `http://${cache.node(1)}/kv/k019`);
     return (await cards(page).first().innerText()).includes('1 cached') || undefined;
