@@ -6,8 +6,8 @@ export class UserError extends Error {
   override readonly name: string = 'UserError';
   readonly status: (typeof EXIT)['badInput' | 'badUsage' | 'undecided'];
 
-  constructor(status: UserError['status'], message: string, options?: { readonly cause: unknown }) {
-    super(message, options);
+  constructor(status: UserError['status'], message: string) {
+    super(message);
     this.status = status;
   }
 }
@@ -21,10 +21,9 @@ export class FileError extends UserError {
   constructor(
     { path, line, column = 1 }: { readonly path: string; readonly line?: number; readonly column?: number },
     problem: string,
-    options?: { readonly cause: unknown },
   ) {
     const position = line === undefined ? undefined : `${line}:${column}`;
-    super(EXIT.badInput, `${position === undefined ? path : `${path}:${position}`}: ${problem}`, options);
+    super(EXIT.badInput, `${position === undefined ? path : `${path}:${position}`}: ${problem}`);
     this.problem = problem;
     this.position = position;
   }
@@ -36,8 +35,8 @@ export function badUsage(message: string): UserError {
 }
 
 /** Creates the error for a file, folder or address that cannot be used. */
-export function badInput(message: string, options?: { readonly cause: unknown }): UserError {
-  return new UserError(EXIT.badInput, message, options);
+export function badInput(message: string): UserError {
+  return new UserError(EXIT.badInput, message);
 }
 
 /** Creates the error for work that could not be done, although its input may be right. */

@@ -22,7 +22,6 @@ export interface History {
   readonly family: Family;
   /** Number of operations. */
   readonly size: number;
-  readonly eventCount: number;
   /** Index into `processes`. */
   readonly process: Int32Array;
   /** A `verbCode`. */

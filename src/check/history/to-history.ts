@@ -23,7 +23,6 @@ export function toHistory(table: EventTable, pairs: PairedEvents): History {
   const history: History = {
     family: findCommonFamily(table, pairs),
     size,
-    eventCount: table.size,
     ...createColumns(size),
     call: callRows,
     keys: isKeyed ? table.keyNames.slice(1) : implicitKeys,

@@ -44,7 +44,6 @@ export function toColumns(
   return {
     family,
     size,
-    eventCount: 2 * size,
     ...columns,
     keys: [...keys.keys()],
     processes: [...processes.keys()],

@@ -23,8 +23,6 @@ export interface ListenOptions {
 /** A listening socket. */
 export interface Listener {
   readonly port: number;
-  /** Stops accepting, so that connections wait in the backlog, or starts again. */
-  setAccepting(isAccepting: boolean): void;
   /** Stops listening, and resets the connections that have not been accepted. */
   close(): void;
 }
@@ -89,9 +87,8 @@ export class TcpStack {
     const port = options.port === 0 ? this.#takePort() : options.port;
     const others = this.#listeners.get(port) ?? [];
     if (process.isHalted || others.some((other) => conflicts(other, options))) return undefined;
-    let isAccepting = true;
     const acceptNext = (): void => {
-      const connection = isAccepting ? state.waiting.shift() : undefined;
+      const connection = state.waiting.shift();
       if (connection === undefined) return;
       process.post(acceptNext);
       onAccept(this.#createSocket(process, connection));
@@ -111,11 +108,7 @@ export class TcpStack {
     this.#listeners.set(port, [...others, state]);
     this.listenedPorts.add(port);
     for (const listener of this.onListen) listener(port);
-    const setAccepting = (value: boolean): void => {
-      isAccepting = value;
-      state.onWaiting?.();
-    };
-    return { port, setAccepting, close };
+    return { port, close };
   }
 
   /** Keeps requests for connections until the process first listens or ends, as socket activation would. */

@@ -133,8 +133,9 @@ test('keep-alive counts from the last segment, is answered for a paused process,
 
 test('with a full backlog a connection waits, and is made when the process accepts again', (t) => {
   const hosts = new Hosts();
-  const listener = hosts.on(2, ({ tcp }, process) => tcp.listen(process, { port: 80, backlog: 1 }, () => {}));
-  listener?.setAccepting(false);
+  const held: unknown[] = [];
+  const options = { port: 80, backlog: 1, countHeld: () => held.length };
+  hosts.on(2, ({ tcp }, process) => tcp.listen(process, options, (socket) => held.push(socket)));
   const clients = seeds(3).map(() => {
     hosts.wait(10);
     return hosts.on(1, ({ tcp }, process) => new Peer(tcp.connect(process, { host: 2 }, 80)));
@@ -144,7 +145,7 @@ test('with a full backlog a connection waits, and is made when the process accep
     clients.map(({ events }) => events),
     [['open'], ['open'], []],
   );
-  hosts.on(2, () => listener?.setAccepting(true));
+  held.length = 0;
   hosts.wait(1000);
   t.deepEqual(clients[2]?.events, ['open']);
 });
