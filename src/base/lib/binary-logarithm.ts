@@ -29,3 +29,8 @@ export function binaryLogarithm(value: number): number {
   }
   return logarithm;
 }
+
+/** Returns ⌈log₂ n⌉ for n ≥ 1, using exact integer arithmetic. */
+export function ceilLog2(n: number): number {
+  return 32 - Math.clz32(n - 1);
+}

@@ -12,7 +12,7 @@ import {
 } from '../../sim/scenario/expectation.ts';
 import { findStated, isDefault, listPromises } from '../../sim/scenario/promises.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { runsBuiltInStore } from '../../sim/scenario/scenario.ts';
+import { needsStore, runsBuiltInStore } from '../../sim/scenario/scenario.ts';
 import { findAtomicWorkload } from '../../sim/scenario/workload.ts';
 import { judgeFutileActions } from './recovery/count-actions.ts';
 import { judgePanics } from './recovery/judge-panics.ts';
@@ -66,7 +66,7 @@ function listRequiredCheckers(
   promises: readonly Expectation[],
 ): readonly CheckerName[] {
   const { protocol, hosts } = scenario;
-  if (runsMaelstrom(scenario) && !usesStore(scenario)) return [];
+  if (runsMaelstrom(scenario) && !needsStore(scenario)) return [];
   const checkers: CheckerName[] = [];
   if (hosts.some(({ process }) => process?.role !== undefined)) checkers.push('clients');
   if (scenario.workload?.watch && scenario.workload.target) checkers.push('watches');
@@ -93,8 +93,4 @@ function listRequiredCheckers(
 
 export function judgesPanics({ baseline, onError }: Scenario): boolean {
   return baseline?.norm !== undefined && onError === undefined;
-}
-
-function usesStore({ workload, acts }: Scenario): boolean {
-  return workload !== undefined || acts.some(({ kind }) => kind === 'request');
 }

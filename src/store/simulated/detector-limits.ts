@@ -3,6 +3,7 @@
  * and which network faults excuse a false positive.
  */
 
+import { ceilLog2 } from '../../base/lib/binary-logarithm.ts';
 import type { LinkFaultInterval } from '../../check/trace/fault-timeline.ts';
 import { getLinkFault, getLinks, type LinkFault } from '../../sim/scenario/faults/link-faults.ts';
 import { cutsLink } from '../../sim/scenario/faults/links/partition.ts';
@@ -29,7 +30,7 @@ export function getRemovalDeadlineTicks(scenario: Scenario): number {
   const clusterSize = scenario.hosts.length;
   if (settings.detector === 'swim')
     return maxRemovalTicks(settings, clusterSize, canAllConfirmFailure(scenario));
-  const extraRounds = clusterSize > MAX_SMALL_CLUSTER_SIZE ? countDoublings(clusterSize) : 0;
+  const extraRounds = clusterSize > MAX_SMALL_CLUSTER_SIZE ? ceilLog2(clusterSize) : 0;
   return removeAfterTicks + (BASE_GOSSIP_ROUNDS + extraRounds) * gossipIntervalTicks;
 }
 
@@ -42,11 +43,6 @@ export function listSilenceTicks(scenario: Scenario): readonly number[] {
       settings.probeIntervalTicks +
       suspicionTicks(settings, Math.max(2, scenario.hosts.length), confirmations),
   );
-}
-
-/** Returns log2(size), rounded up, in exact integer arithmetic. */
-function countDoublings(size: number): number {
-  return 32 - Math.clz32(size - 1);
 }
 
 /** Whether all other nodes can confirm a failure: only one host ever fails, and packets arrive in time. */

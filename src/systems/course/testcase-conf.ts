@@ -1,9 +1,5 @@
 /** Describes a scenario in the terms of the course's framework. */
-import type { Scenario } from '../../sim/scenario/scenario.ts';
-
-export function needsStore({ workload, acts }: Scenario): boolean {
-  return workload !== undefined || acts.some(({ kind }) => kind === 'request');
-}
+import { needsStore, type Scenario } from '../../sim/scenario/scenario.ts';
 
 /** Returns the lines of a `.conf` file, in the order in which the framework reads them. */
 export function formatConf(scenario: Scenario): string {

@@ -1,4 +1,5 @@
 /** Time limits for grading the classic (`*.conf`) testcases. Some grow with the number of nodes. */
+import { ceilLog2 } from '../../../base/lib/binary-logarithm.ts';
 
 const NODES_STARTED_PER_TICK = 4;
 /** The standard schedule assumes that every node has started by this tick, which allows for 200 nodes. */
@@ -20,8 +21,3 @@ export function getRemovalTimeLimit(nodeCount: number): number {
 
 /** How many ticks nodes have to log the result of an operation. */
 export const RESULT_TICKS = 30;
-
-/** Returns ⌈log₂ n⌉ for n ≥ 1, using exact integer arithmetic. */
-function ceilLog2(n: number): number {
-  return 32 - Math.clz32(n - 1);
-}

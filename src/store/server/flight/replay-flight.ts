@@ -13,6 +13,7 @@ import { EffectObserver } from './observer.ts';
 /** The result of replaying a flight record, the file of all inputs of one run of a live node. */
 export interface ReplayedFlight {
   readonly header: FlightHeader;
+  /** Whether another release wrote the record, whose digests are then not compared. */
   readonly ofOtherRelease: boolean;
   readonly inputCount: number;
   /** The final hash of all inputs and effects. */
@@ -26,7 +27,7 @@ export interface ReplayedFlight {
   readonly inputCountAtMismatch: number | undefined;
   /** The node after the last input; undefined if the process was never granted its node ID. */
   readonly node: Node | undefined;
-  /** The node's clock at the last input. */
+  /** The node's clock at the last input, in Unix milliseconds. */
   readonly endedAt: number;
 }
 
