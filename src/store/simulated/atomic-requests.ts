@@ -91,16 +91,10 @@ export class AtomicRequests extends RequestQueue implements AtomicClientsWorld {
 
   #getCoordinator(host: Host<ServingNode>): AtomicCoordinator {
     const processId = `${host.number}.${host.bootCount}`;
-    let coordinator = this.#coordinators.get(processId);
-    if (coordinator === undefined) {
+    return this.#coordinators.getOrInsertComputed(processId, () => {
       const random = this.#world.random.openStream(`transactions/${processId}`);
-      coordinator = new AtomicCoordinator(
-        { settings: this.#settings, processId, random },
-        this.#createDriver(host),
-      );
-      this.#coordinators.set(processId, coordinator);
-    }
-    return coordinator;
+      return new AtomicCoordinator({ settings: this.#settings, processId, random }, this.#createDriver(host));
+    });
   }
 
   #createDriver(host: Host<ServingNode>): AtomicDriver {

@@ -64,7 +64,7 @@ export class Reproduction {
     return runInMacrotask(() => must(this.#player.record(schedule).record?.trace, 'the events'));
   }
 
-  close(): void {
+  [Symbol.dispose](): void {
     this.#executor.close();
   }
 }

@@ -36,20 +36,16 @@ export function listRequestsOfTests(file: string, text: string, progress: Progre
 }
 
 function requirePassInTime(scenario: Scenario, { getSeconds, print }: Progress): void {
-  const session = new Session(scenario, 'brief');
-  try {
-    for (;;) {
-      const next = Math.min(getSeconds() + PROGRESS_SECONDS, TESTS_BUDGET_SECONDS);
-      session.playUntil(() => session.isOver || getSeconds() >= next);
-      if (session.isOver) return requireFlowPassed(session);
-      if (getSeconds() >= TESTS_BUDGET_SECONDS)
-        throw new UntestableError(
-          `they take more than ${TESTS_BUDGET_SECONDS} s; to use some of them, edit the client in the scenario's last comment`,
-        );
-      const requests = session.exchanges.filter(({ exchange }) => exchange.protocol === 'http');
-      print(`  ${Math.round(getSeconds())} s, requests so far: ${requests.length}`);
-    }
-  } finally {
-    session.close();
+  using session = new Session(scenario, 'brief');
+  for (;;) {
+    const next = Math.min(getSeconds() + PROGRESS_SECONDS, TESTS_BUDGET_SECONDS);
+    session.playUntil(() => session.isOver || getSeconds() >= next);
+    if (session.isOver) return requireFlowPassed(session);
+    if (getSeconds() >= TESTS_BUDGET_SECONDS)
+      throw new UntestableError(
+        `they take more than ${TESTS_BUDGET_SECONDS} s; to use some of them, edit the client in the scenario's last comment`,
+      );
+    const requests = session.exchanges.filter(({ exchange }) => exchange.protocol === 'http');
+    print(`  ${Math.round(getSeconds())} s, requests so far: ${requests.length}`);
   }
 }

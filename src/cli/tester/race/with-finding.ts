@@ -26,23 +26,19 @@ export async function withFinding(
 ): Promise<ExitStatus> {
   const { paint, checker = 'races', statusIfPassed = EXIT_BY_SEARCH_VERDICT.passed } = command;
   if (checker !== 'races') throw badUsage(`--checker is '${checker}'; allowed here: races`);
-  const reproduction = new Reproduction(scenario);
-  try {
-    const found = await reproduction.find(new AcceptedFile(findAcceptedFile(file)).keys);
-    if ('finding' in found) {
-      const saved = scenario.race?.schedule;
-      if (saved !== undefined && !isDeepStrictEqual(saved, found.schedule))
-        warn('the saved schedule shows no failure, but the search has found this one');
-      return await use(found, reproduction);
-    }
-    const hasPassed = found.verdict === 'passed';
-    out.lines([
-      formatHeadline(name, scenario.title, scenario.seed, paint),
-      ...formatRaceSummary(found, paint),
-      `  nothing to ${command.name}: ${hasPassed ? 'nothing fails' : 'the search is incomplete'}`,
-    ]);
-    return hasPassed ? statusIfPassed : EXIT_BY_SEARCH_VERDICT[found.verdict];
-  } finally {
-    reproduction.close();
+  using reproduction = new Reproduction(scenario);
+  const found = await reproduction.find(new AcceptedFile(findAcceptedFile(file)).keys);
+  if ('finding' in found) {
+    const saved = scenario.race?.schedule;
+    if (saved !== undefined && !isDeepStrictEqual(saved, found.schedule))
+      warn('the saved schedule shows no failure, but the search has found this one');
+    return await use(found, reproduction);
   }
+  const hasPassed = found.verdict === 'passed';
+  out.lines([
+    formatHeadline(name, scenario.title, scenario.seed, paint),
+    ...formatRaceSummary(found, paint),
+    `  nothing to ${command.name}: ${hasPassed ? 'nothing fails' : 'the search is incomplete'}`,
+  ]);
+  return hasPassed ? statusIfPassed : EXIT_BY_SEARCH_VERDICT[found.verdict];
 }

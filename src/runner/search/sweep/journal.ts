@@ -1,5 +1,6 @@
 import { closeSync, fsyncSync, openSync, readFileSync, renameSync, truncateSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
+import { tryParseJson } from '../../../base/lib/json.ts';
 import { maskSecrets } from '../../../base/os/secrets.ts';
 import type { TestcaseText } from '../../open/testcase.ts';
 import type { BatchResult } from './batch.ts';
@@ -110,14 +111,10 @@ export function readJournal(folder: string): StoredJournal | undefined {
 
 /** @param position `file:line`, for the error message */
 function parseLine(line: string, position: string): JournalHeader | BatchResult {
-  try {
-    const parsed: unknown = JSON.parse(line);
-    // Every header has a `journal` field, and every result a `sum`.
-    if (typeof parsed === 'object' && parsed !== null && ('journal' in parsed || 'sum' in parsed))
-      return parsed as JournalHeader | BatchResult;
-  } catch {
-    // Fall through: invalid JSON gets the same error as JSON of the wrong shape.
-  }
+  const parsed = tryParseJson(line);
+  // Every header has a `journal` field, and every result a `sum`.
+  if (typeof parsed === 'object' && parsed !== null && ('journal' in parsed || 'sum' in parsed))
+    return parsed as JournalHeader | BatchResult;
   throw new JournalError(`${position}: not a line of a journal`);
 }
 

@@ -115,11 +115,6 @@ export class SharedTrees {
   }
 
   #getOrCreateTree(peer: NodeId): HashTree {
-    let tree = this.#trees.get(peer);
-    if (tree === undefined) {
-      tree = new HashTree();
-      this.#trees.set(peer, tree);
-    }
-    return tree;
+    return this.#trees.getOrInsertComputed(peer, () => new HashTree());
   }
 }

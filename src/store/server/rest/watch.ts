@@ -66,12 +66,7 @@ function parseSelection({ keys, prefix }: QueryParameters): Selection {
 const formattedEvents = new WeakMap<FeedEvent, Buffer>();
 
 function formatCached(event: FeedEvent, clusterId: string): Buffer {
-  let text = formattedEvents.get(event);
-  if (text === undefined) {
-    text = Buffer.from(formatEvent(event, clusterId));
-    formattedEvents.set(event, text);
-  }
-  return text;
+  return formattedEvents.getOrInsertComputed(event, () => Buffer.from(formatEvent(event, clusterId)));
 }
 
 function formatEvent(event: FeedEvent, clusterId: string): string {

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync, statfsSync } from 'node:fs';
 import { hostname } from 'node:os';
+import { attempt } from '../../../base/lib/attempt.ts';
 import { getErrorCode } from '../error-details.ts';
 
 /** The facts about the host that folder locking depends on. Tests substitute their own. */
@@ -69,9 +70,5 @@ export function readStartTime(pid: number): string {
 }
 
 function readIfExists(path: string): string | undefined {
-  try {
-    return readFileSync(path, 'latin1').trim();
-  } catch {
-    return undefined;
-  }
+  return attempt(() => readFileSync(path, 'latin1').trim());
 }

@@ -125,7 +125,7 @@ export class SimulatedServer implements Server {
     this.#leave();
     const grant = findSqliteGrant(steps);
     const scenario = grant ? withReadyCommand(this.#scenario, grant.service, grant.ready) : this.#scenario;
-    const session = new Session(withScript(scenario, script), 'brief');
+    using session = new Session(withScript(scenario, script), 'brief');
     try {
       session.playUntil(() => session.isOver);
       requireFlowPassed(session);
@@ -149,8 +149,6 @@ export class SimulatedServer implements Server {
         isRefused: results.at(-1)?.error !== undefined,
         reason: results.at(-1)?.error ? `${results.at(-1)?.summary} when the script runs` : error.message,
       };
-    } finally {
-      session.close();
     }
   }
 

@@ -204,7 +204,7 @@ function readFlow(session: Session, listDataFiles: ReturnType<typeof surveyFiles
 
 /** Tests often drop their tables in the end, so these are read before the last request. */
 function readStoresOfTests(whole: Session, stores: readonly Store[], requestCount: number): Stores {
-  const session = new Session(whole.scenario, 'brief');
+  using session = new Session(whole.scenario, 'brief');
   const seen = new Set<LiveExchange>();
   session.onExchange = (live) => {
     if (isFlowRequest(session.scenario, live) && !seen.has(live) && seen.add(live).size === requestCount)
@@ -212,12 +212,8 @@ function readStoresOfTests(whole: Session, stores: readonly Store[], requestCoun
   };
   // A host's snapshots serve one run at a time.
   whole.close();
-  try {
-    session.playUntil(() => seen.size >= requestCount || session.isOver);
-    return new Stores(session, stores);
-  } finally {
-    session.close();
-  }
+  session.playUntil(() => seen.size >= requestCount || session.isOver);
+  return new Stores(session, stores);
 }
 
 function listOwnServices({ scenario, connections }: Session, { readable }: Stores): ReadonlySet<string> {
