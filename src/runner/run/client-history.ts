@@ -103,13 +103,12 @@ export class ClientHistory {
     return this.withOnly(this.#traceEvents.map((event) => replacements.get(event) ?? event));
   }
 
-  /** Returns a copy that contains only the operations matching `predicate`. */
+  /** Returns a history of only the operations matching `predicate`. It is this one if they all do. */
   filter(predicate: (operation: Operation, request: number) => boolean): ClientHistory {
-    return this.withOnly(
-      this.#traceEvents.filter(
-        (event) => event.kind !== 'requested' || predicate(event.operation, event.request),
-      ),
+    const events = this.#traceEvents.filter(
+      (event) => event.kind !== 'requested' || predicate(event.operation, event.request),
     );
+    return events.length === this.#traceEvents.length ? this : this.withOnly(events);
   }
 
   /** Returns the history with each client's processes merged into one, for checking session guarantees. */
