@@ -5,6 +5,7 @@ import { changeScenario } from '../../../src/runner/report/recording/change-scen
 import { playScenario } from '../../../src/runner/report/recording/played-run.ts';
 import { simulate } from '../../../src/runner/run/simulate.ts';
 import { buildSolution } from '../../../src/systems/course/build.ts';
+import { LIMITS } from '../../../src/systems/course/describe-end.ts';
 import { runInFramework } from '../../../src/systems/course/own-framework.ts';
 import { loadTestcase } from '../../../src/tester/load.ts';
 import { findFirstDifference } from '../../../src/web/branches/branch.ts';
@@ -16,7 +17,14 @@ import { type SolutionPlan, writeSolution } from './solution-folder.ts';
 // In series, so that each object is compiled once.
 const test = needs('c++', 'addr2line', LINUX).serial;
 const CRASH = 'if (node == 3 && tick == 120) *(volatile int *)0 = 1;';
-const ENDLESS_LOOP = 'while (node == 2 && tick == 60) {}';
+/** It lowers the limit of its own framework, if that is set, so as not to compute for all of those seconds. */
+const ENDLESS_LOOP = [
+  'if (node != 2 || tick != 60) return;',
+  'extern int getLimit(int, long *) asm("getrlimit"), setLimit(int, long *) asm("setrlimit");',
+  'long cpu[2] = {};',
+  `if (getLimit(0, cpu) == 0 && cpu[0] == ${LIMITS.frameworkCpuSeconds}) cpu[0] = 1, setLimit(0, cpu);`,
+  'for (;;) {}',
+].join(' ');
 
 function createProject(t: ExecutionContext, solutions: Readonly<Record<string, SolutionPlan>>) {
   const folder = temporaryFolder(t);
