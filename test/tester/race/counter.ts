@@ -44,6 +44,8 @@ const COUNTER = {
   'mail.js': `require('node:net').createServer((socket) => socket.resume()).listen(25);`,
 };
 
+export const ENVIRONMENT = { ...process.env, ...SHORT_RUNS };
+
 /** Runs the command on a small application whose flow requests `path` last. */
 export function raceCounter(
   t: Parameters<typeof writeProject>[0],
@@ -52,12 +54,14 @@ export function raceCounter(
   earlier: readonly string[] = [],
 ) {
   const env = path === '/add-locked' ? '{ IS_SINGLE: 1 }' : '{}';
+  // Each search waits 65 s of virtual time for a server that is unused. `/incr` shows that it still passes.
+  const mail = ['/mail', '/incr'].includes(path) ? 'mail: { file: mail.js, port: 25 }, ' : '';
   const first = (path.startsWith('/add-on') ? ['/login'] : earlier)
     .map((one) => `await send('${one}');`)
     .join('');
   const file = writeProject(
     t,
-    `services: { redis: { use: redis }, mail: { file: mail.js, port: 25 }, app: { file: app.js, port: 80, after: redis, env: ${env} } }\nclients: flow.mjs`,
+    `services: { redis: { use: redis }, ${mail}app: { file: app.js, port: 80, after: redis, env: ${env} } }\nclients: flow.mjs`,
     {
       ...COUNTER,
       'flow.mjs': `import { request } from 'node:http';
@@ -67,11 +71,7 @@ ${first} await send("${path}");`,
   );
   const cwd = dirname(file);
   const run = (...words: string[]) =>
-    spawnSync(process.execPath, [APPLICATION_FILE, ...words], {
-      cwd,
-      encoding: 'utf8',
-      env: { ...process.env, ...SHORT_RUNS },
-    });
+    spawnSync(process.execPath, [APPLICATION_FILE, ...words], { cwd, encoding: 'utf8', env: ENVIRONMENT });
   return { cwd, run, read: (name: string) => readFileSync(join(cwd, name), 'utf8') };
 }
 
@@ -88,7 +88,7 @@ export function saveFinding(t: ExecutionContext, path: string, schedule?: RaceSc
 
 /** Starts a command, and waits until it has printed `text`. */
 export async function startUntil(t: ExecutionContext, cwd: string, words: readonly string[], text: string) {
-  const child = spawn(process.execPath, [APPLICATION_FILE, ...words], { cwd });
+  const child = spawn(process.execPath, [APPLICATION_FILE, ...words], { cwd, env: ENVIRONMENT });
   t.teardown(() => void child.kill());
   const closed = once(child, 'close');
   let output = '';

@@ -8,10 +8,10 @@ import { needs, TRACER } from '../../needs.ts';
 import { connect } from '../../runner/search/queue/scripted-queue.ts';
 import { freezeAmidJob, listKeysLeft } from '../../runner/search/queue/watch-redis.ts';
 import { redisFor } from '../../runner/search/sweep/redis-server.ts';
-import { raceCounter, startUntil } from './counter.ts';
+import { ENVIRONMENT, raceCounter, startUntil } from './counter.ts';
 
 function start(t: ExecutionContext, cwd: string, ...words: string[]) {
-  const child = spawn(process.execPath, [APPLICATION_FILE, ...words], { cwd });
+  const child = spawn(process.execPath, [APPLICATION_FILE, ...words], { cwd, env: ENVIRONMENT });
   t.teardown(() => void child.kill('SIGKILL'));
   return child;
 }

@@ -40,7 +40,7 @@ for (const [what, schedule, isStale] of [
   });
 
 serial('replay filters the events of a finding, also by its second host', (t) => {
-  const { run } = saveFinding(t, '/add', { ...PAIR, from: { before: 1, copiedHost: 3 } });
+  const { run } = saveFinding(t, '/add', { ...PAIR, from: { before: 1, copiedHost: 2 } });
   const { status, stdout } = run('replay', 'orrery.yaml', '--node', 'app2', '--kind', 'sent');
   const lines = stdout.trim().split('\n').slice(1);
   t.is(status, 0);
@@ -54,7 +54,7 @@ serial('replay filters the events of a finding, also by its second host', (t) =>
 serial('shrink leaves a smaller schedule, which fails until the bug is fixed', (t) => {
   const { cwd, run, read } = saveFinding(t, '/add', {
     ...PAIR,
-    from: { before: 1, repeats: 2, copiedHost: 3 },
+    from: { before: 1, repeats: 2, copiedHost: 2 },
   });
   t.regex(
     run('shrink', 'orrery.yaml', '--out', 'small.yaml').stdout,
