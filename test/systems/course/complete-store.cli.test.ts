@@ -1,5 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { inflateRawSync } from 'node:zlib';
 import type { ExecutionContext } from 'ava';
 import type { RunScore } from '../../../src/cli/grade/score-solution.ts';
 import { ORRERY_CACHE, temporaryFolder } from '../../cli/application.ts';
@@ -123,6 +124,14 @@ test('explain tells of the operation that has lost the points', async (t) => {
   t.regex(stdout, /tick 216 {2}MP1Node of n10 is the first to remove n6, 41 ticks after the crash/);
   t.regex(stdout, /tick 266 {2}n8 holds the key, and in this tick sends no message of the store at all/);
   t.regex(stdout, /tick 276 {2}n9 logs, at a cost of points: 9\.0\.0\.0:0 \[276\] server: read fail/);
+});
+
+test('the report tells what findNodes returns for a lost key', async (t) => {
+  const { folder, seed, run } = createProject(t, 'NO_STABILIZATION');
+  await run('update.conf', '--report');
+  const page = readFileSync(join(folder, `out/update/${seed}/report.html`), 'utf8');
+  const recorded = String(inflateRawSync(Buffer.from(/id="run">([^<]*)/.exec(page)?.[1] ?? '', 'base64')));
+  t.deepEqual([...new Set(recorded.match(/(?<=findNodes now returns )(no node|n(?=\d))/g))], ['n']);
 });
 
 test('a line finds its request however early that is, and whatever the clock shows', async (t) => {

@@ -48,8 +48,8 @@ const holdingsByRun = new WeakMap<PlayedRun, StoredRecords['holdings']>();
 /** One simulation serves the stories of all lost keys. */
 function followLostKeys(run: PlayedRun, { scenario, judged }: Recording): StoredRecords['holdings'] {
   const keys = judged.facts?.lostKeys.map(({ key }) => key) ?? [];
-  const holdings =
-    holdingsByRun.get(run) ?? simulateStoredRecords(scenario, keys, { asksReplicas: false }).holdings;
+  const asksReplicas = scenario.protocol?.ownNode?.isSolution === true;
+  const holdings = holdingsByRun.get(run) ?? simulateStoredRecords(scenario, keys, { asksReplicas }).holdings;
   holdingsByRun.set(run, holdings);
   return holdings;
 }
