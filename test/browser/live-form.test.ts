@@ -117,6 +117,7 @@ inBothBrowsers('Delete spares a value that was not shown, and Put shows the true
   await type(page, '[data-key]', 'moving');
   await page.click('[data-action="delete"]');
   await waitForText(page, 'dialog[open]', 'Delete moving?');
+  await waitForText(page, 'dialog[open]', 'restored: "first"');
   await store('moving', 'second');
   await page.click('[data-confirm-button]');
   await waitForText(page, '[data-request-status]', 'not as shown here');

@@ -34,6 +34,7 @@ const emit = defineEmits<{ select: [key: string]; requestDone: [] }>();
 /** A value that the form has read. `expires` is in Unix milliseconds. */
 interface ShownValue {
   readonly key: string;
+  readonly summary: string;
   readonly etag: string;
   readonly version: string;
   readonly expires: number | undefined;
@@ -205,7 +206,8 @@ function showRead(
     showValue(toFormValue(JSON.parse(read.text).value));
   }
   const expires = Number(getHeader('record-expires')) || undefined;
-  lastShown.value = { key: key.value, etag, version: getHeader('record-version'), expires };
+  const summary = describeResponse('GET', key.value, read);
+  lastShown.value = { key: key.value, summary, etag, version: getHeader('record-version'), expires };
 }
 
 const getKey = () => requestKey('GET');
@@ -229,7 +231,7 @@ async function confirmDelete(): Promise<void> {
   if (shown.value === undefined) return;
   const question = {
     title: `Delete ${makeLegible(formatName(key.value))}?`,
-    text: 'Its value cannot be restored.',
+    text: `Its value cannot be restored: ${makeLegible(shown.value.summary)}`,
     action: 'Delete',
   };
   props.confirmDialog?.open(question, () => requestKey('DELETE'));
