@@ -85,7 +85,16 @@ inBrowser('a moment that is shared opens elsewhere: run, changes, time, stretch,
 inBrowser('the charts follow the stretch of time', async (t) => {
   const { page } = await open(linkTo('read.conf'));
   await headline(page).getByText('failed at tick 245').waitFor();
+  // The simulator answers nothing until the tab has said that it waits.
+  await page.evaluate(`{
+    const { postMessage } = Worker.prototype;
+    const { promise, resolve } = Promise.withResolvers();
+    Worker.prototype.postMessage = function (...args) { promise.then(() => postMessage.apply(this, args)); };
+    window.answer = resolve;
+  }`);
   await page.locator('[data-tab="charts"]').click();
+  await page.getByRole('tabpanel').getByText('simulating …').waitFor();
+  await page.evaluate('answer()');
   const chart = page.locator('.u-over').first();
   await chart.waitFor();
   const readStretch = (url) => /&from=.*/.exec(url)?.[0];

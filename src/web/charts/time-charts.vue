@@ -23,6 +23,7 @@ const charts = useAsync(async () => {
 
 <template>
   <div class="charts">
+    <p v-if="charts === undefined" class="muted small" role="status">simulating …</p>
     <LineChart
       v-for="chart in charts" :key="chart.title"
       :chart="chart" :now="player.time.value" :span="[player.visibleRange.value.from, player.visibleRange.value.to]"
