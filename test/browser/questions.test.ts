@@ -135,7 +135,7 @@ inBrowser('a search works if it is typed before the list of testcases has loaded
   await page.locator('[data-testcase]').click();
   await page.locator('[data-search]').fill('One node crashes, and all');
   await page.keyboard.press('Enter');
-  t.true(await page.locator('[data-search]').isVisible());
+  t.true(await page.getByText('searching …').isVisible());
   letListCome();
   await page.waitForURL(/file=singlefailure/);
   await page.close();

@@ -147,7 +147,9 @@ defineExpose({ open });
         </li>
       </template>
     </ul>
-    <p v-if="results.length === 0" class="muted none">nothing found</p>
+    <p v-if="results.length === 0" class="muted none">
+      {{ isSearching || testcaseEntries.length === 0 ? 'searching …' : 'nothing found' }}
+    </p>
   </dialog>
 </template>
 
