@@ -13,7 +13,7 @@ import type { Settings } from '../settings.ts';
  * The receiving side of `FloorHandover`. An old replica hands over each key that moves: as its record if it has one,
  * and otherwise as its floor. So that floor evicts only the moving keys of that replica which it has not offered.
  *
- * Invariant: after the adoption, this node reports for each moving key of the sender at least the version that the
+ * Invariant: after the adoption, this node reports for each key that moves from the sender to it at least the version that the
  * sender had when the change began.
  */
 export class FloorAdoption {
@@ -75,9 +75,11 @@ export class FloorAdoption {
     );
   }
 
-  /** Whether `node` is a replica of the key, and the pending change gives the key other replicas. */
+  /** Whether `node` is a replica of the key, and the pending change gives the key other replicas, this node among them. */
   #movesFrom(node: NodeId, key: Key): boolean {
     const current = this.#view.getCurrentReplicas(key);
-    return current.includes(node) && isMoved(current, this.#view.getNextQuorum(key)?.replicas ?? []);
+    const next = this.#view.getNextQuorum(key)?.replicas ?? [];
+    // A replica that gives the key up is offered nothing, but is still read until the change ends.
+    return current.includes(node) && next.includes(this.#view.self) && isMoved(current, next);
   }
 }

@@ -5,7 +5,7 @@ import { readScenarioFile } from '../../../../src/tester/scenario/read.ts';
 
 const HOT_KEYS = Array.from({ length: 12 }, (_, index) => `hot${index}`);
 
-/** The hot keys are written first, and then read while other keys fill the cache. They are read again after the change. */
+/** The hot keys are written first, and then read while other keys fill the cache. They are also read during the change, and after it. */
 function changeFullCache(nodes: number, change: object, seed: number) {
   const operations: object[] = HOT_KEYS.map((put) => ({ put, value: 'v' }));
   for (let index = 0; index < 300; index += 1)
@@ -13,7 +13,9 @@ function changeFullCache(nodes: number, change: object, seed: number) {
   const faults = [
     ...operations.map((operation, index) => ({ at: 500 + 5 * index, operation: { ...operation, by: 'n1' } })),
     { at: 4000, ...change },
-    ...HOT_KEYS.map((read) => ({ at: 6000, operation: { read, by: 'n1' } })),
+    ...[...Array.from({ length: 30 }, (_, turn) => 4000 + 30 * turn), 6000].flatMap((at) =>
+      HOT_KEYS.map((read) => ({ at, operation: { read, by: 'n1' } })),
+    ),
   ];
   const text = JSON.stringify({
     title: 't',
