@@ -91,6 +91,7 @@ const VALID_REQUESTS: Readonly<Record<string, readonly ValidRequest[]>> = {
   'POST /cluster/change': [{ body: { action: 'go-on' }, status: 409 }],
   'GET /cluster/incident': [{ status: 409, ignored: ['node', 'since'] }],
   'DELETE /cluster/nodes/{id}': [{ name: '99', status: 404 }],
+  'DELETE /cluster/workers/{id}': [{ name: '99', status: 409 }],
   'POST /cluster/nodes/{id}/kill': NO_SUCH_NODE,
   'POST /cluster/nodes/{id}/pause': NO_SUCH_NODE,
   'POST /cluster/nodes/{id}/continue': NO_SUCH_NODE,
