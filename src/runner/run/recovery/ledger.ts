@@ -47,9 +47,14 @@ function assignReads({ trace, scenario, wanted }: CheckerInput): ReadonlyMap<num
   if (scenario.workload?.target === undefined) return assigned;
   const accesses = listOperationAccesses(trace);
   const byKey = new Map<string, CheckerName>();
+  // A loss fails the run anyway, and must not let a stated model pass.
+  const judgesLoss =
+    findStated(scenario, 'register') !== undefined &&
+    listPromises(scenario).some((one) => one.checker === 'acknowledged-writes' && one.wanted === 'holds');
   // These two expectations are about the final reads too.
   if (trace.recoveryEnded && wanted !== 'broken' && wanted !== 'convergent')
     for (const { key, lost, latestReads } of readBack(accesses, trace)) {
+      if (lost.length > 0 && judgesLoss) continue;
       if (disagree(latestReads)) byKey.set(key, 'convergence');
       if (lost.length > 0) byKey.set(key, 'acknowledged-writes');
     }
