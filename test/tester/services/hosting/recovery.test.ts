@@ -208,7 +208,7 @@ test('the failover time is measured once, and travels with the testcase', (t) =>
 test('without rounds, final reads find a loss after the last operation', async (t) => {
   t.regex(
     (await runCluster(t, withoutRecovery(NO_SYNC, POWER_FAILURE))).unmet,
-    /^acknowledged-writes broken[^\n]*$/,
+    /^acknowledged-writes broken[^\n]*\nregister broken[^\n]*$/,
   );
   t.is((await runCluster(t, withoutRecovery('', POWER_FAILURE))).unmet, '');
 });
