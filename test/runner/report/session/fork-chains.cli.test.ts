@@ -93,3 +93,13 @@ needs('c++', LINUX).serial('the same holds with a solution of the course', (t) =
   Object.assign(process.env, { ORRERY_CACHE });
   return checkChains(t, folder, writeCompleteSolution(join(folder, 'mp2')));
 });
+
+needs('c++', LINUX).serial('a fork is decided although a solution answers no read in it', (t) => {
+  Object.assign(process.env, { ORRERY_CACHE });
+  const protocol = writeCompleteSolution(join(temporaryFolder(t), 'mp2'));
+  for (const file of ['update.conf', 'delete.conf']) {
+    const original = loadTestcase(join(testcases, file), { protocol }).build(1);
+    const fork = changeScenario(original, [{ at: 400, crash: 'n1' }]);
+    t.is(playScenario(fork).playback.outcome.verdict, 'holds', file);
+  }
+});
