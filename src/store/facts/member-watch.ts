@@ -29,6 +29,8 @@ export class MemberWatch {
   lastChangeTick = 0;
   falseRemovals = 0;
   joinCount = 0;
+  /** These cannot notice anything. */
+  readonly pausedNodes = new Set<number>();
   readonly #deadlineTicks: number;
   /** By the ID of each running node, a bit for each member. Sets would not fit for 10 000 nodes. */
   readonly #memberBits: (number[] | undefined)[] = [];
@@ -66,6 +68,7 @@ export class MemberWatch {
   addCrash(node: NodeId, tick: number): Outage | undefined {
     if (this.#memberBits[node] === undefined) return undefined;
     this.#memberBits[node] = undefined;
+    this.pausedNodes.delete(node);
     this.#runningCount -= 1;
     this.#uptimeOffset += tick;
     this.lastChangeTick = tick;
@@ -150,6 +153,6 @@ export class MemberWatch {
 
   /** A node that starts later may remember the member from its disk, which says nothing about its detector. */
   #hasWitnessed(observer: number, { tick }: Outage): boolean {
-    return (this.#startTicks[observer] ?? Infinity) <= tick;
+    return (this.#startTicks[observer] ?? Infinity) <= tick && !this.pausedNodes.has(observer);
   }
 }

@@ -56,6 +56,10 @@ test('a crash that nobody notices is counted, unless the node is soon back', (t)
   });
 });
 
+test('a paused node need not notice a crash', (t) => {
+  t.regex(run('{ at: 25, pause: n1 }, { at: 30, crash: n8 }').repair, /^the crash was noticed within/);
+});
+
 test('a split group is reported with the setting that heals it', (t) => {
   const deaf = '{ at: 30, loss: 100%, until: 60 }';
   const split = run(deaf);
