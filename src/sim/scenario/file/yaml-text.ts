@@ -44,7 +44,9 @@ export function readYaml(text: string, file: string): YamlFile {
     .slice(0, fatalIndex === -1 ? parserErrors.length : fatalIndex + 1)
     .map(({ code, message, pos }) => ({
       place: getPlace(pos[0]),
-      problem: message.split('\n')[0] ?? code,
+      // The library's message names one of its options.
+      problem:
+        code === 'NON_STRING_KEY' ? 'a list or map stands for a name' : (message.split('\n')[0] ?? code),
       allowed: ALLOWED_BY_CODE[code] ?? (isAtPlaceholder(text, pos[0]) ? ALLOWED_PLACEHOLDER : ALLOWED_FORM),
     }));
   if (fatalIndex !== -1) throwIfErrors(diagnostics);
