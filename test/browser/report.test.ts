@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import { temporaryFolder, testcases } from '../cli/application.ts';
 import { follow } from '../cli/follow.ts';
+import { writeNode } from '../store/own/edited-node.ts';
 import { axe, barriers } from './barriers.ts';
 import { inBrowser, openAt } from './page.ts';
 
@@ -182,5 +183,11 @@ inBrowser('on paper a report is its summary and the band of time; markup in keys
   t.false(await page.locator('[data-headline]').isVisible());
   t.true(await page.locator('.time canvas').isVisible());
   t.deepEqual(complaints, []);
+  await page.close();
+});
+
+inBrowser('the report of an own node names it', async (t) => {
+  const { page } = await openAt(await report(t, 'singlefailure.conf', '--protocol', writeNode(t, [])));
+  t.regex(await page.locator('header').first().innerText(), /singlefailure with node\.ts/);
   await page.close();
 });

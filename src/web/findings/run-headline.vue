@@ -90,7 +90,7 @@ async function forkWithoutCause() {
       </template>
       <LegibleText v-else-if="!damage || outcome?.verdict !== 'holds'" :text="branch.survival" />
     </h1>
-    <p v-if="player.servedNode.value && !branch.playback.runsOwnNode" class="small moved">
+    <p v-if="player.servedNode.value && !branch.playback.ownNode" class="small moved">
       This run has Orrery's built-in node, and not <LegibleText :text="player.servedNode.value" />.
     </p>
     <p v-if="movedFaults" class="small moved" data-moved-faults><LegibleText :text="movedFaults" /></p>
@@ -117,7 +117,7 @@ async function forkWithoutCause() {
           @click="player.stepFinding(-1)"
         >‹</button>
         <span class="numbers">
-          {{ selectedFinding ? findingsInOrder.indexOf(selectedFinding) + 1 : '–' }} of {{ findingsInOrder.length }} failures
+          {{ selectedFinding && `${findingsInOrder.indexOf(selectedFinding) + 1} of` }} {{ findingsInOrder.length }} failures
         </span>
         <button
           type="button" class="quiet" aria-label="Next failure" title="Next failure (n)"

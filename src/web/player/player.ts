@@ -273,7 +273,7 @@ export class Player {
     if (finding === undefined) return;
     this.selectedFinding.value = finding;
     if (finding.key !== undefined || finding.markedNodes) this.selectedKey.value = finding.key;
-    if (this.branch.playback.runsOwnNode)
+    if (this.branch.playback.ownNode)
       this.setVisibleRange(viewAround(finding.from, finding.to + 1, this.fullRange));
     this.goToEventCount(finding.moment);
   }

@@ -32,6 +32,9 @@ useClock(player);
 const getLink = useUrlSync(player, openDefaultRun);
 useKeyboardShortcuts(player);
 const { outcome } = player;
+const title = computed(() =>
+  [props.metadata.name, player.currentBranch.value?.playback.ownNode].filter(Boolean).join(' with '),
+);
 
 /** Opens the page's single run if the URL names none. It stays open when the user navigates back. */
 function openDefaultRun(): Promise<boolean> {
@@ -53,7 +56,7 @@ const panels = computed(() => ({
 
 <template>
   <header class="recorded">
-    <LegibleText class="name" :text="metadata.name" />
+    <LegibleText class="name" :text="title" />
     <template v-if="!metadata.isFromLiveCluster">
       <span class="muted small">seed <span class="numbers">{{ outcome?.seed }}</span></span>
       <RunVerdict />

@@ -47,8 +47,8 @@ export function useRingState(
   });
   /** The positions of an own node's ring are only known if it uses the built-in one. */
   const hasPositions = computed(() => {
-    const { outcome, runsOwnNode } = runs.branch.playback;
-    return outcome.facts ? !outcome.facts.hasOtherRing : !runsOwnNode;
+    const { outcome, ownNode } = runs.branch.playback;
+    return outcome.facts ? !outcome.facts.hasOtherRing : !ownNode;
   });
   const placedNodes = computed(() =>
     placeNodes(

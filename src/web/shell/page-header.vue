@@ -24,8 +24,8 @@ const file = computed(() => player.request.value?.file ?? '');
 /** The file name as words, without its folder and extension, and the own node. */
 const testcaseName = computed(() => {
   const words = file.value.replace(/^.*\/|\.(conf|yaml)$/g, '').replaceAll('-', ' ');
-  const node = player.currentBranch.value?.playback.runsOwnNode && player.servedNode.value;
-  return node ? `${words} with ${node.split('/').findLast(Boolean)}` : words;
+  const node = player.currentBranch.value?.playback.ownNode;
+  return node ? `${words} with ${node}` : words;
 });
 
 /** Reruns the testcase with the entered seed, unless the browser finds it invalid and says so. */

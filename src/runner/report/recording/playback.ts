@@ -107,8 +107,8 @@ export interface Playback {
   readonly stabilizations: readonly StabilizationBar[];
   /** Whether the hosts run the built-in store or an own node. */
   readonly runsStore: boolean;
-  /** An own node may use any hash, so only it can name the replicas of a key. */
-  readonly runsOwnNode?: true;
+  /** The name of an own node's file or folder. It may use any hash, so only it can name the replicas of a key. */
+  readonly ownNode?: string;
   /** Set for a solution of the course that runs only its membership protocol. */
   readonly refusesRequests?: true;
   /** The kinds of an own node's messages, each with its code in `log.message`. */

@@ -191,7 +191,7 @@ class RunCollector {
       runsStore: runsStore(scenario),
       ...(refusesRequests(scenario) && { refusesRequests: true }),
       ...(scenario.protocol?.ownNode && {
-        runsOwnNode: true,
+        ownNode: scenario.protocol.file.split('/').findLast(Boolean) ?? '/',
         messageKinds: recodeMessages(log, this.#events),
       }),
     };
