@@ -325,6 +325,25 @@ inBrowser('a cache shows capacity, use, evictions and holders, and counts no exp
   await page.close();
 });
 
+inBrowser('a cache keeps its most read keys when a node is added', async (t) => {
+  const cache = await TestCluster.start(3, ['--capacity', '10', '--storage', 'memory']);
+  t.teardown(() => cache.stop());
+  const favourites = KEYS.slice(0, 6);
+  const readFavourites = () =>
+    Promise.all(favourites.map(async (key) => (await send('GET', `${cache.controller}/kv/${key}`)).status));
+  for (const key of KEYS.slice(0, 20)) {
+    await store(cache, key);
+    await readFavourites();
+  }
+  const { page } = await openAt(`${cache.controller}/`);
+  await green(page, 3);
+  await page.locator('[data-add]').click();
+  await green(page, 4);
+  await page.locator('[data-card="4"]', { hasText: /\d % of ring/ }).waitFor();
+  t.deepEqual(await readFavourites(), Array(6).fill(200));
+  await page.close();
+});
+
 inBrowser('Get shows the stored value, although the nodes have cached an older one', async (t) => {
   const cached = await TestCluster.start(2, ['--cache', 'ttl', '--cache-ttl-ms', '600000']);
   t.teardown(() => cached.stop());

@@ -103,8 +103,14 @@ withSolution(
     await page.locator('[data-testcase]').click();
     await page.locator('[data-choice="create.conf"]').click();
     await page.locator('[data-testcase]', { hasText: 'create with mp2' }).waitFor();
+    await chooseInMenu(page, 10, 1, 'Send it a request');
+    await page.locator('[data-request]').getByLabel('create').check();
+    await page.keyboard.press('Enter');
+    await headline.getByText('is asked to create').waitFor();
+    // Its log has a line that says `fail`.
+    t.regex(await headline.innerText(), /at tick 10 ends without a known result/);
     await chooseInMenu(page, 90, 2, 'Clock 50 ticks ahead');
-    await page.locator('[data-branch]').nth(1).waitFor();
+    await page.locator('[data-branch]').nth(2).waitFor();
     t.notRegex(await headline.innerText(), /quorum/);
     await page.locator('[data-tab="scenario"]').click();
     await page.locator('.cm-line', { hasText: 'ownNode' }).waitFor();
