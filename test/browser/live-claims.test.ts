@@ -269,6 +269,14 @@ inBrowser('a node that cannot start shows the reason, and can be removed', async
   await page.close();
 });
 
+inBrowser('the link to the player opens it', async (t) => {
+  const { page, complaints } = await openAt(`${cluster.controller}/`);
+  await page.getByRole('link', { name: 'Simulation player' }).click();
+  await page.locator('[data-digest]').waitFor();
+  t.deepEqual(complaints, []);
+  await page.close();
+});
+
 inBrowser('a request that hangs times out', async (t) => {
   const { page } = await openAt(`${cluster.controller}/`);
   await green(page, 2);

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { extname, join, normalize, sep } from 'node:path';
+import { dirname, extname, join, normalize, sep } from 'node:path';
 
 const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
@@ -43,8 +43,8 @@ export async function serveFile(
     'content-security-policy': CONTENT_SECURITY_POLICY,
     'x-content-type-options': 'nosniff',
     'referrer-policy': 'no-referrer',
-    // Every file except the HTML pages has a content hash in its name, so it can be cached forever.
-    'cache-control': contentType.startsWith('text/html') ? 'no-cache' : 'max-age=31536000, immutable',
+    // An asset has a content hash in its name, so it can be cached forever.
+    'cache-control': dirname(path) === join(folder, 'assets') ? 'max-age=31536000, immutable' : 'no-cache',
   });
   response.end(request.method === 'HEAD' ? undefined : content);
   return true;

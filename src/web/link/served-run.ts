@@ -7,7 +7,7 @@ import { parseFragment } from './fragment.ts';
 /** Returns the run's address, relative to the page. */
 export function fetchServedPage(query = ''): Promise<string | null> {
   return fetch(`served-run.json${query}`, { cache: 'no-store' })
-    .then((response) => response.json() as Promise<string | null>)
+    .then((response) => (response.ok ? (response.json() as Promise<string | null>) : null))
     .catch(() => null);
 }
 

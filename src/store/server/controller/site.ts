@@ -2,7 +2,7 @@ import type { Exchange } from '../rest/route-table.ts';
 import { serveFile } from '../static-folder.ts';
 
 /** Matches the dashboard's pages and assets: `/live.html`, `/index.html`, `/assets/live-3f2a.js`. */
-const SITE_PATH = /^\/((live|index)\.html|check-browser\.js|assets\/[\w.-]+)$/;
+const SITE_PATH = /^\/((live|index)\.html|check-browser\.js|served-run\.json|assets\/[\w.-]+)$/;
 
 const NOT_BUILT_PAGE = `<!doctype html><html lang="en"><meta charset="utf-8"><title>Orrery</title>
 <p>The page of this cluster is not built: run <code>make site</code>, and load this again.</p></html>
