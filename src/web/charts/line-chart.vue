@@ -58,8 +58,7 @@ function createPlot() {
     label: name,
     stroke: palette.getColor(color),
     width: 1.6,
-    spanGaps: true,
-    points: { show: false },
+    points: { show: false, filter: listLonePoints, size: 4, fill: palette.getColor(color) },
   }));
   const getTimeRange: UPlot.Scale.Range = (_, from, to) => [...(props.span ?? ([from, to] as const))];
   plot = new UPlot(
@@ -87,6 +86,12 @@ function createPlot() {
   plot.over.addEventListener('click', () => {
     if (plot !== undefined) emit('pick', plot.posToVal(plot.cursor.left ?? 0, 'x'));
   });
+}
+
+/** A value between two gaps is on no line, so it is drawn as a dot. */
+function listLonePoints({ data }: UPlot, seriesIndex: number): number[] {
+  const isGap = (index: number): boolean => data[seriesIndex]?.[index] == null;
+  return [...data[0].keys()].filter((index) => !isGap(index) && isGap(index - 1) && isGap(index + 1));
 }
 
 const formatTimesOfDay = (_: UPlot, splits: readonly number[]) =>

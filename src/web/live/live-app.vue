@@ -72,6 +72,11 @@ watch(state, (current) => {
   details.update(current);
 });
 
+// The controller that answers next may be that of another cluster.
+watch(connectionProblem, (problem) => {
+  if (problem === 'unreachable') operationStatus.value = '';
+});
+
 function refreshEverySecond() {
   nowMs.value = Date.now();
   loadSampler.sample(state.value?.statuses ?? new Map());

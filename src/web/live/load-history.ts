@@ -1,7 +1,10 @@
 import type { Rates } from './request-rates.ts';
 
-/** The load of the cluster at one time: the sum of the rates, and the latencies of the slowest node. */
-export interface LoadSample extends Rates {
+/**
+ * The load of the cluster at one time: the sum of the rates, and the latencies of the slowest node. A figure is null
+ * if no node has reported it.
+ */
+export interface LoadSample extends Readonly<Record<keyof Rates, number | null>> {
   /** Unix time in seconds. */
   readonly time: number;
 }
@@ -9,24 +12,22 @@ export interface LoadSample extends Rates {
 /** Four minutes of history at one sample per second. */
 const MAX_SAMPLES = 240;
 
-/** Aggregates the rates of all nodes into a sample and appends it, unless there are no rates. */
+/** Aggregates the rates of all nodes into a sample, and appends it. */
 export function appendSample(
   samples: readonly LoadSample[],
   time: number,
   rates: readonly Rates[],
 ): readonly LoadSample[] {
-  if (rates.length === 0) return samples;
-  const sum = (column: 'reads' | 'writes') => rates.reduce((total, node) => total + node[column], 0);
-  const maxLatency = (column: 'medianMs' | 'p99Ms') => {
-    const latencies = rates.flatMap((node) => node[column] ?? []);
-    return latencies.length === 0 ? null : Math.max(...latencies);
+  const aggregate = (column: keyof Rates, combine: (a: number, b: number) => number): number | null => {
+    const figures = rates.flatMap((node) => node[column] ?? []);
+    return figures.length === 0 ? null : figures.reduce(combine);
   };
   const sample = {
     time,
-    reads: sum('reads'),
-    writes: sum('writes'),
-    medianMs: maxLatency('medianMs'),
-    p99Ms: maxLatency('p99Ms'),
+    reads: aggregate('reads', (a, b) => a + b),
+    writes: aggregate('writes', (a, b) => a + b),
+    medianMs: aggregate('medianMs', (a, b) => Math.max(a, b)),
+    p99Ms: aggregate('p99Ms', (a, b) => Math.max(a, b)),
   };
   return [...samples, sample].slice(-MAX_SAMPLES);
 }

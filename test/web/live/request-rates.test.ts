@@ -39,7 +39,7 @@ test('a chart has the sum of the rates and the latency of the slowest node, for 
   });
   const both = [rates(2, null), rates(3, 5)];
   t.deepEqual(appendSample([], 1, both), [{ time: 1, reads: 5, writes: 2, medianMs: 5, p99Ms: 5 }]);
-  t.deepEqual(appendSample([], 1, []), []);
+  t.deepEqual(appendSample([], 1, []), [{ time: 1, reads: null, writes: null, medianMs: null, p99Ms: null }]);
   let samples = appendSample([], 0, both);
   for (let at = 1; at < 1_000; at += 1) samples = appendSample(samples, at, both);
   t.is(samples.length, 240);
