@@ -10,6 +10,8 @@ interface Shortage {
   /** Less than the replication factor if too few nodes are left. */
   readonly wantedCount: number;
   outages: readonly Outage[];
+  /** Set if a copy has appeared although none was left, which is no repair. */
+  isWrittenAnew?: true;
 }
 
 export interface KeyFate {
@@ -54,8 +56,9 @@ export class KeyWatch {
   addCopy(key: Key, node: NodeId, tick: number): void {
     const shortage = this.#shortages.get(key);
     if (shortage === undefined || shortage.holders.has(node)) return;
+    if (shortage.holders.size === 0) shortage.isWrittenAnew = true;
     if (shortage.holders.add(node).size < shortage.wantedCount) return;
-    for (const outage of shortage.outages) outage.repairTick = tick;
+    if (!shortage.isWrittenAnew) for (const outage of shortage.outages) outage.repairTick = tick;
     this.#shortages.delete(key);
   }
 

@@ -36,6 +36,12 @@ test('a loss is blamed on the crashes since the key last had all its copies', (t
   });
 });
 
+test('a lost key that is created anew has not been restored', (t) => {
+  const faults =
+    '{ at: 30, crash: [n2, n5, n8] }, { at: 90, operation: { create: 0FsU9, value: b, by: n1 } }';
+  t.like(run(faults).figures, { replicatedKeys: 1, repairTicks: null });
+});
+
 test('a deleted key is not lost with its tombstones', (t) => {
   t.like(run('{ at: 25, operation: { delete: 0FsU9 } }, { at: 30, crash: [n2, n5, n8] }'), {
     keys: '1 is deleted',
