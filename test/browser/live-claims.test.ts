@@ -347,7 +347,7 @@ inBrowser('a cache keeps its most read keys when a node is added', async (t) => 
   await green(page, 3);
   await page.locator('[data-add]').click();
   await green(page, 4);
-  await page.locator('[data-card="4"]', { hasText: /\d % of ring/ }).waitFor();
+  await page.locator('[data-card="4"]', { hasText: /[1-9]\d*\.\d % of ring/ }).waitFor();
   t.deepEqual(await readFavourites(), Array(6).fill(200));
   await page.close();
 });

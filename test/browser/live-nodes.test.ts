@@ -170,7 +170,7 @@ inBrowser('a node is added and another removed, and the ring follows', async (t)
   await page.locator('[data-add]').click();
   await green(page, SIZE + 1);
   await page.locator(`svg [data-node="${SIZE + 1}"]`).waitFor(PATIENCE);
-  await page.locator(`[data-card="${SIZE + 1}"]`, { hasText: /\d % of ring/ }).waitFor(PATIENCE);
+  await page.locator(`[data-card="${SIZE + 1}"]`, { hasText: /[1-9]\d*\.\d % of ring/ }).waitFor(PATIENCE);
   t.notRegex(await page.evaluate<string>('[...seen].join()'), /are not ready/);
   await page.getByRole('button', { name: 'Remove n4' }).click();
   await page.locator('[data-confirm-button]').click();
