@@ -67,6 +67,16 @@ for (const [name, deed] of Object.entries(deeds)) {
   });
 }
 
+test('the story tells that a node which is cut off is removed, but not whom that node removes', (t) => {
+  const changes = [cutOff(AT, 2, hosts)];
+  const { playback } = playTestcase('singlefailure.conf', 1, changes);
+  const times = new EventTimes(playback.log, playback.outcome.endTick);
+  const told = listSteps([], { playback, times, changes }).map(({ text }) => text);
+  t.deepEqual(told.join().match(/\d nodes? removes? the live node n\d+/g), [
+    '9 nodes remove the live node n2',
+  ]);
+});
+
 test("two runs that give an own node's messages other codes do not diverge for that", (t) => {
   const run = (code) => ({ log: { ...log, length: 1, message: [code] }, messageKinds: [['ping', code]] });
   t.is(findFirstDifference(run(200), run(201)), undefined);

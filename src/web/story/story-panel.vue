@@ -85,7 +85,7 @@ watch([currentEventIndex, container], scrollToCurrentLine, { flush: 'post' });
           </button>
         </li>
       </ol>
-      <details v-if="story?.conditions.length" class="small">
+      <details v-if="story?.conditions.length" class="small" open>
         <summary>Settings and faults in force</summary>
         <ul class="muted"><li v-for="line in story.conditions" :key="line">{{ line }}</li></ul>
       </details>
