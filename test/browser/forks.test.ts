@@ -32,6 +32,16 @@ inBrowser('the menu of the second ring forks the run that this ring shows', asyn
   await page.close();
 });
 
+inBrowser('a node that was cut off is connected again from its menu', async (t) => {
+  const { page, complaints } = await open();
+  await chooseInMenu(page, 400, 1, 'Cut off from all others');
+  await page.locator('h1', { hasText: 'SPLIT' }).waitFor();
+  await chooseInMenu(page, 405, 1, 'End the partition');
+  t.notRegex(await page.locator('h1', { hasText: 'ends at 405' }).innerText(), /SPLIT/);
+  t.deepEqual(complaints, []);
+  await page.close();
+});
+
 inBrowser('a fork that moves the later crashes says so', async (t) => {
   const { page } = await open();
   await chooseInMenu(page, 120, 5, 'Pause');

@@ -5,6 +5,7 @@ import type { RunRequest } from '../../runner/report/session/simulator.ts';
 import type { RunSource } from '../simulator/run-source.ts';
 import { EventTimes } from '../world/event-times.ts';
 import { PacketIndex } from '../world/packet-index.ts';
+import type { WorldState } from '../world/world-state.ts';
 import { WorldTimeline } from '../world/world-timeline.ts';
 import { describeChanges } from './describe-changes.ts';
 
@@ -35,6 +36,10 @@ export interface Branch extends RunFindings {
 
 /** A failed client operation, a lost key, or a violation that a checker found. */
 export type ShownFinding = Branch['findings'][number];
+
+export function getWorldAt({ timeline, times }: Branch, time: number): WorldState {
+  return timeline.stateAt(times.eventsAt(time));
+}
 
 /** A fork as a link holds it. */
 export interface Fork {

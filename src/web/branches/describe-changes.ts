@@ -51,6 +51,7 @@ export function describeAddedFault(change: ScenarioChange, { names }: Playback):
     describeClock(fields) ??
     describeSlowdown(fields) ??
     describePartition(fields) ??
+    ('remove' in fields ? 'a fault of the network ends' : undefined) ??
     describeRequest(fields) ??
     describePacketFault(fields) ??
     formatValue(fields)

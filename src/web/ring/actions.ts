@@ -1,7 +1,7 @@
 import type { ScenarioChange } from '../../runner/report/recording/change.ts';
 import { getNodeName } from '../../runner/report/recording/playback.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
-import type { Branch } from '../branches/branch.ts';
+import { type Branch, getWorldAt } from '../branches/branch.ts';
 import { cutOff, cutOneWay, HOST_BUTTONS, skewClock, slowDown } from '../branches/fault-changes.ts';
 import { delayPacket, deliverFirst, dropPacket } from '../branches/packet-changes.ts';
 import type { MenuAction } from '../controls/menu-action.ts';
@@ -44,9 +44,14 @@ export function listNodeActions(
     isDestructive: !RECOVERY_KINDS.includes(kind),
   }));
   if (nodeState !== 'up') return [toggleViewpoint, ...hostActions];
+  const heals = getWorldAt(branch, player.time.value)
+    .linkFaults.filter(({ groups }) => groups.flat().includes(host))
+    .map(({ id }) => ({ at: tick, remove: id }));
+  const heal = { ...createForkAction(player, branch, 'End the partition', heals), isDestructive: false };
   return [
     toggleViewpoint,
     ...hostActions,
+    ...(heals.length > 0 ? [heal] : []),
     createForkAction(player, branch, 'Cut off from all others', [cutOff(tick, host, hostCount)]),
     createForkAction(player, branch, `Slow by ${DELAY_TICKS} ticks`, [slowDown(tick, host, DELAY_TICKS)]),
     createForkAction(player, branch, `Clock ${SKEW_TICKS} ticks ahead`, [skewClock(tick, host, SKEW_TICKS)]),

@@ -1,7 +1,7 @@
 import { computed, type Ref } from 'vue';
 import { getNodeName } from '../../runner/report/recording/playback.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
-import type { Branch } from '../branches/branch.ts';
+import { type Branch, getWorldAt } from '../branches/branch.ts';
 import type { Player } from '../player/player.ts';
 import { makeLegible } from '../style/legible.ts';
 import { hostColorName } from '../style/palette.ts';
@@ -142,8 +142,6 @@ export function useRingState(
     partitions,
   };
 }
-
-const getWorldAt = ({ timeline, times }: Branch, time: number) => timeline.stateAt(times.eventsAt(time));
 
 /** Returns the numbers of the hosts whose state or faults differ between two runs. */
 function findDifferingHosts(
