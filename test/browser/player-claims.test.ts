@@ -84,6 +84,23 @@ inBrowser('the ring and the table agree within a tick, and a lesson shows all it
   await page.close();
 });
 
+inBrowser('the copy of a typed testcase names the own node that has run it', async (t) => {
+  const folder = temporaryFolder(t);
+  const { page } = await openAt((await play(t, 'singlefailure.conf', '--protocol', writeNode(t, [])))[1]);
+  await page.locator('[data-tab="scenario"]').click();
+  await page.locator('.cm-line', { hasText: 'ownNode' }).waitFor();
+  await page
+    .locator('.cm-content')
+    .fill('{ title: typed, profile: classic, cluster: { nodes: 3 }, end: 50 }');
+  await page.locator('[data-run]').click();
+  await page.getByText('The copy also names your node').waitFor();
+  const [download] = await Promise.all([page.waitForEvent('download'), page.getByText('Download').click()]);
+  await download.saveAs(join(folder, 'copy.yaml'));
+  const { stdout } = await follow(['copy.yaml'], folder);
+  t.true(stdout.includes(await page.locator('[data-digest]').innerText()), stdout);
+  await page.close();
+});
+
 const withSolution = needs('c++', LINUX, { name: 'Chromium', isMet: browserPath !== undefined }).serial;
 
 withSolution(
@@ -109,9 +126,12 @@ withSolution(
     await headline.getByText('is asked to create').waitFor();
     // Its log has a line that says `fail`.
     t.regex(await headline.innerText(), /at tick 10 ends without a known result/);
-    await chooseInMenu(page, 90, 2, 'Clock 50 ticks ahead');
-    await page.locator('[data-branch]').nth(2).waitFor();
-    t.notRegex(await headline.innerText(), /quorum/);
+    // These are two replicas of the same keys.
+    for (const node of [4, 9]) {
+      await chooseInMenu(page, 90, node, 'Clock 50 ticks ahead');
+      await headline.getByText(`the clock of n${node}`).waitFor();
+    }
+    t.notRegex(await page.locator('[data-verdict]').innerText(), /failed/);
     await page.locator('[data-tab="scenario"]').click();
     await page.locator('.cm-line', { hasText: 'ownNode' }).waitFor();
     const [download] = await Promise.all([page.waitForEvent('download'), page.getByText('Download').click()]);

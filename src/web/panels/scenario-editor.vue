@@ -62,7 +62,8 @@ async function run(text = '') {
 <template>
   <ScenarioFile :draft="drafts.get(runKey)">
     <template #default="{ text }">
-      <p class="small muted">
+      <p v-if="text === undefined" class="small muted" role="status">loading the shown run …</p>
+      <p v-else class="small muted">
         {{ drafts.has(runKey) ? 'Your text.' : 'The shown run as a testcase file.' }}
         Change it and run it here, or drop another file anywhere on this page.
         <template v-if="drafts.size > 0 && !drafts.has(runKey)">What you typed for another run stays with that run.</template>

@@ -15,6 +15,15 @@ const player = usePlayer();
 const exported = useAsync(() => player.query('exportScenario'));
 /** Undefined while loading. */
 const text = computed(() => props.draft ?? exported.value);
+/** A typed text that has run with an own node, and does not name it, would be another run in the terminal. */
+const lacksNode = computed(
+  () =>
+    player.branch.playback.ownNode !== undefined &&
+    props.draft !== undefined &&
+    props.draft === player.request.value?.text &&
+    !/^ownNode:/m.test(props.draft),
+);
+const savedText = computed(() => (lacksNode.value ? exported.value : text.value));
 /** The browser reads a download's URL after the click has returned, so it is revoked with a delay. */
 const REVOKE_DELAY_MS = 1_000;
 
@@ -36,8 +45,9 @@ function download(content: string) {
     </slot>
     <div class="row">
       <slot name="buttons" :text="text"></slot>
-      <CopyButton v-if="text" :get-text="() => text ?? ''" advice="Select the text to copy it" data-copy />
-      <button type="button" :disabled="!text" @click="download(text ?? '')">Download</button>
+      <CopyButton v-if="savedText" :get-text="() => savedText ?? ''" advice="Select the text to copy it" data-copy />
+      <button type="button" :disabled="!savedText" @click="download(savedText ?? '')">Download</button>
+      <span v-if="lacksNode" class="small muted">The copy also names your node.</span>
     </div>
   </section>
 </template>
