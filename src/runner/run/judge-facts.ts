@@ -34,5 +34,6 @@ export function listUnjudgedLoss(scenario: Scenario, facts: RunFacts | undefined
   if (!hasLoss || allowsLoss(scenario) || isChecked(scenario, checker)) return [];
   const remedy =
     scenario.allowsLostKeys === false ? '--allow-lost-keys' : formatExpect([{ checker, wanted: UNCHECKED }]);
-  return [{ checker, ...UNDECIDED, seen: `data is lost; if these faults may cause that, add ${remedy}` }];
+  const loss = facts?.figures.lostKeys ? 'data is lost' : 'a deleted key has returned';
+  return [{ checker, ...UNDECIDED, seen: `${loss}; if these faults may cause that, add ${remedy}` }];
 }

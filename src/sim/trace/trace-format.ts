@@ -60,7 +60,7 @@ export const COMMON_NOTES: VariantTable<CommonNote> = {
     code: 0x5e,
     // The text may have pointers, which differ from run to run.
     fields: { text: { ...text, digest: (hash) => hash } },
-    format: (note) => note.text,
+    format: (note) => note.text.replaceAll('\n', ' ⏎ '),
   },
   decided: {
     code: 0x61,

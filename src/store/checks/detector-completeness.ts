@@ -48,7 +48,8 @@ export function checkDetectorCompleteness(trace: StoreTrace, options: Completene
       else verdict ??= broken(createWitness(node, observer, fault, membership, endTick));
     }
   }
-  if (outages.length === 0) verdict = vacuous('no node stayed down long enough');
+  if (outages.length === 0)
+    verdict = vacuous(`no node stayed down for ${formatCount(options.withinTicks, 'tick')}`);
   verdict ??=
     removalDelays.length > 0 ? holds : vacuous('no node without faults had a failed one as a member');
   return { verdict, seen: formatRemovalDelays(removalDelays) };

@@ -75,7 +75,7 @@ function findViolation(
   const createWitness = (kind: string, why: string): TraceWitness => ({
     kind,
     why: `operation ${request.id} (${note.verb} of ${note.key}) ${why}`,
-    events: [...request.requested, ...votes, decision].map(({ event }) => event),
+    events: [...request.requested, ...votes, decision, ...request.replied].map(({ event }) => event),
   });
   const contactedReplicas = required.findContactedReplicas(decision, request.requested[0]?.position ?? 0);
   const outsider = voters.find((node) => !mayInclude(contactedReplicas, node));

@@ -80,7 +80,7 @@ export interface RunFacts {
   readonly isSplit: boolean;
   /** How many of the deleted keys of an own node have an older value again. */
   readonly returnedKeys?: number;
-  /** Whether an own node places keys otherwise than the built-in one, so that nobody can draw its ring. */
+  /** Whether an own node has placed no keys, or otherwise than the built-in one, so that nobody can draw its ring. */
   readonly hasOtherRing?: boolean;
   /** Describes the first request that an own node has answered twice, and differently. */
   readonly secondReply?: string;

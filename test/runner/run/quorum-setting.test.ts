@@ -66,6 +66,7 @@ test('the checker demands a majority wherever the nodes need one', (t) => {
   for (const change of [{ agreedRing: true }, { level: 'linearizable' }] as const) {
     const { rows } = judge({ ...scenario, settings: { ...scenario.settings, ...change } }, events);
     t.regex(rows[0]?.witness?.why ?? '', /succeeded with 1 replica of 2 required/);
+    t.is(rows[0]?.witness?.events.at(-1)?.kind, 'replied');
   }
 });
 

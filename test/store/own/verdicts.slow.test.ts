@@ -210,10 +210,30 @@ test('the classic testcases accept another hash, and a delete that erases its en
     t.like(open(name, { protocol })(), { verdict: 'holds', facts: { figures: { lostKeys: 0 } } }, name);
 });
 
+test('the ring of a node that has placed no key is not drawn', (t) => {
+  t.true(open('singlefailure.conf', { protocol: writeNode(t, []) })().facts?.hasOtherRing);
+});
+
 test('a deleted key that returns is not counted as lost', (t) => {
   const { facts } = open(DELETED, { protocol: writeNode(t, [ERASES]) })();
   t.is(facts?.figures.lostKeys, 0);
   t.regex(`${facts && formatFactWarnings(facts)}`, /^\d deleted keys? ha\w+ RETURNED$/);
+});
+
+test('a run that is undecided since a deleted key has returned says so', (t) => {
+  const faults = [
+    { at: 50, operation: { create: 'k', value: 'v', by: 'n1' } },
+    { at: 60, partition: [['n3'], ['n1', 'n2']], until: 65 },
+    { at: 61, operation: { delete: 'k', by: 'n1' } },
+  ];
+  const file = join(temporaryFolder(t), 'a.yaml');
+  writeFileSync(
+    file,
+    JSON.stringify({ title: 't', profile: 'classic', cluster: { nodes: 3 }, faults, end: 100 }),
+  );
+  const { verdict, rows } = open(file, { protocol: writeNode(t, [ERASES]) })();
+  t.is(verdict, 'undecided');
+  t.regex(rows.at(-1).seen, /^a deleted key has returned/);
 });
 
 test('unfinished nodes earn the points that the tutorial promises', (t) => {
