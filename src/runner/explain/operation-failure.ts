@@ -31,15 +31,19 @@ export interface OperationFailure {
 const RECENT_TICKS = 20;
 const NUMBER_WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
 
-/** Explains each operation that was unavailable, timed out or has an unknown result, in request order. */
+/**
+ * Explains each operation that was unavailable, timed out or has an unknown result, in request order.
+ * @param overdueBefore an earlier request has had all the time that its reply may take
+ */
 export function explainOperationFailures(
   trace: StoreTrace,
   hostCount: number,
   wording: Wording,
+  overdueBefore: number,
 ): readonly OperationFailure[] {
   const timeline = new FaultTimeline(trace);
   return [...trace.requests.values()].flatMap(
-    (requestEvents) => explainFailure(requestEvents, timeline, hostCount, wording) ?? [],
+    (requestEvents) => explainFailure(requestEvents, timeline, hostCount, wording, overdueBefore) ?? [],
   );
 }
 
@@ -48,6 +52,7 @@ function explainFailure(
   timeline: FaultTimeline,
   hostCount: number,
   wording: Wording,
+  overdueBefore: number,
 ): OperationFailure | undefined {
   const [request] = requestEvents.requested;
   const ending = describeEnding(requestEvents, wording);
@@ -66,7 +71,7 @@ function explainFailure(
     wording,
   );
   // A pending operation is no failure unless a fault hit it: the run may simply have ended first.
-  if (endEvent === undefined && unavailabilityByNode.size === 0) return undefined;
+  if (endEvent === undefined && unavailabilityByNode.size === 0 && tick >= overdueBefore) return undefined;
 
   const article = operation.kind === 'update' ? 'An' : 'A';
   const coordinatorReason = unavailabilityByNode.get(coordinator)?.reason;

@@ -4,6 +4,7 @@
 
 import { computed } from 'vue';
 import { createBadge } from '../../runner/report/terminal/damage.ts';
+import { isWithheld } from '../../runner/report/terminal/verdict-label.ts';
 import { usePlayer } from '../player/player.ts';
 
 const CROSS_ICON = 'M4 4l8 8M12 4l-8 8';
@@ -33,7 +34,7 @@ const matchesLink = computed(() => {
     <span class="verdict" :class="label.style" data-verdict>
       <svg viewBox="0 0 16 16" aria-hidden="true"><path :d="ICONS[label.style]" /></svg>
       {{ label.text }}<template
-        v-if="outcome.points && !outcome.facts?.violations.length"
+        v-if="outcome.points && !isWithheld(outcome.points, outcome.facts)"
       >&nbsp;{{ outcome.points.earned }}/{{ outcome.points.gradable }}</template>
     </span>
     <span class="small muted" title="A hash of all events of the run: equal digests mean equal runs">

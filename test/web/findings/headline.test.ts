@@ -1,13 +1,15 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
+import { findFailures } from '../../../src/runner/report/recording/find-failures.ts';
+import { playScenario } from '../../../src/runner/report/recording/played-run.ts';
 import { Session } from '../../../src/runner/report/session/session.ts';
 import { createBadge } from '../../../src/runner/report/terminal/damage.ts';
 import { buildRequested } from '../../../src/tester/build-requested.ts';
 import { loadTestcase } from '../../../src/tester/load.ts';
 import { compareOperations, describeComparison } from '../../../src/web/branches/changed-results.ts';
 import { describeFork } from '../../../src/web/findings/fork-headline.ts';
-import { testcases } from '../../cli/application.ts';
+import { temporaryFolder, testcases } from '../../cli/application.ts';
 import { KEEPS_SURPLUS, MOVE, writeNode } from '../../store/own/edited-node.ts';
 
 const read = (file: string) => readFileSync(join(testcases, file), 'utf8');
@@ -84,7 +86,7 @@ test('a fork cannot clear a node that has missed its points', (t) => {
   t.regex(parent.survival, /^The run did not meet its expectations: .* \(\d+ of 10 points\)/);
   t.deepEqual(fork({ at: 600, slow: 'n1', by: 1 }), {
     headline: 'Whether the failure is gone is undecided: a changed run gets no points',
-    badge: 'undecided',
+    badge: 'passed, but the failure is not checked',
   });
 });
 
@@ -92,12 +94,30 @@ test('a fork cannot clear a node with an impossible state', (t) => {
   const { fork } = open(`own-node/${MOVE}`, undefined, writeNode(t, [KEEPS_SURPLUS]));
   const { headline, badge } = fork({ at: 20, operation: { read: 'unused' } });
   t.regex(headline, /is undecided: the state of a changed run is not checked$/);
-  t.is(badge, 'undecided');
+  t.is(badge, 'passed, but the failure is not checked');
 });
 
 test('an undecided run does not say that nothing failed', (t) => {
   t.deepEqual(open('singlefailure.conf').fork({ at: 100, without: [0] }), {
-    headline: 'The run is undecided (detector-completeness): no node stayed down long enough',
+    headline: 'The run is undecided (detector-completeness): no node stayed down for 25 ticks',
     badge: 'undecided',
   });
+});
+
+test("a request that an own node never answers is one of the run's failures", (t) => {
+  const text = `title: a
+profile: classic
+cluster: { nodes: 4 }
+faults: [{ at: 50, operation: { read: k, by: n1 } }]
+end: 400`;
+  const file = join(temporaryFolder(t), 'a.yaml');
+  writeFileSync(file, text);
+  const protocol = writeNode(t, [
+    ['this.node.reply(request, operation.kind', 'void (request, operation.kind'],
+  ]);
+  const run = playScenario(loadTestcase(file, { protocol }).build(1));
+  t.deepEqual(
+    findFailures(run).map(({ what }) => what),
+    ['A read of k, sent at tick 50, got no reply'],
+  );
 });

@@ -3,7 +3,7 @@ import { isMissed } from '../../../check/points-table.ts';
 import { FaultTimeline } from '../../../check/trace/fault-timeline.ts';
 import type { TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { Act } from '../../../sim/scenario/act.ts';
-import type { StateClue } from '../../../sim/scenario/own-node.ts';
+import { SETTLE_TICKS, type StateClue } from '../../../sim/scenario/own-node.ts';
 import type { RareEvent, TraceEvent } from '../../../sim/trace/event.ts';
 import { formatKey, formatValue, nodeName } from '../../../sim/trace/format/name.ts';
 import type { Wording } from '../../../sim/trace/format/wording.ts';
@@ -35,12 +35,14 @@ export function findFailures(run: PlayedRun): readonly Finding[] {
   const violations = run.judged.rows.flatMap(
     (row, rowIndex) => toViolationFinding(run, row, rowIndex, wording) ?? [],
   );
-  const operationFailures = explainOperationFailures(run.trace, run.scenario.hosts.length, wording);
+  const { protocol, endTick, hosts } = run.scenario;
+  const overdueBefore = protocol?.ownNode ? endTick - SETTLE_TICKS : 0;
+  const operationFailures = explainOperationFailures(run.trace, hosts.length, wording, overdueBefore);
   const isExpected = ({ row: rowIndex }: Finding) =>
     rowIndex !== undefined && run.judged.rows[rowIndex]?.met === true;
   const unexpected = [...violations.filter((violation) => !isExpected(violation)), ...findStateFailures(run)];
   // An operation may fail rightly, and a student would take it for another bug.
-  if (run.scenario.protocol?.ownNode && unexpected.length > 0) return [...unexpected, ...findLostKeys(run)];
+  if (protocol?.ownNode && unexpected.length > 0) return [...unexpected, ...findLostKeys(run)];
   return [
     ...unexpected,
     ...violations.filter(isExpected),

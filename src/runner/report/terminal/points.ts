@@ -3,6 +3,7 @@ import { sanitize } from '../../../sim/trace/format/name.ts';
 import type { RunFacts } from '../../run/simulate.ts';
 import type { Paint } from './paint.ts';
 import { createStatusCell, formatTable, INDENT_CELL } from './table.ts';
+import { isWithheld } from './verdict-label.ts';
 
 /** Formats the score table of a graded run: a pass mark, the points, the claim and what was observed. */
 export function formatPointsTable({ rows }: Pick<PointsTable, 'rows'>, paint: Paint): readonly string[] {
@@ -31,10 +32,9 @@ export function formatPointsScore({
   return gradablePoints === 0 ? `–/${total}` : `${earned}/${gradablePoints}`;
 }
 
-/** Formats a score with its unit, such as `40/40 points`. After an impossible state, only a partial score is shown. */
+/** Formats a score with its unit, such as `40/40 points`. */
 export function formatTotal(table: PointsTable, facts?: RunFacts): string {
-  if (facts?.violations.length && !facts.keepsPoints && table.earned === table.gradable)
-    return 'points withheld';
+  if (isWithheld(table, facts)) return 'points withheld';
   return table.gradable === 0
     ? `none of ${table.total} points can be graded`
     : `${formatPointsScore(table)} points`;

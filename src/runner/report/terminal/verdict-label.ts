@@ -1,6 +1,7 @@
-import { isMissed } from '../../../check/points-table.ts';
+import { isMissed, type PointsTable } from '../../../check/points-table.ts';
 import { withoutIdleRows } from '../../run/idle-rows.ts';
 import type { JudgedRow } from '../../run/judge.ts';
+import type { RunFacts } from '../../run/simulate.ts';
 import { VERDICT_NAMES, type Verdict } from '../../run/verdict.ts';
 import type { RunOutcome } from '../recording/playback.ts';
 
@@ -36,10 +37,10 @@ export function labelVerdict({ verdict, rows }: JudgedOutcome, originalRun?: Run
     unmetCheckers.length > 0 &&
     unmetCheckers.every((checker) => intendedCheckers.some((one) => one === checker));
   if (verdict === 'broken' && failsLikeOriginal) return { style: 'intended', text: 'still fails' };
-  const isInDoubt =
-    verdict === 'holds' && originalRun && findUncheckedFailure(originalRun, { verdict, rows });
-  const style = isInDoubt ? 'undecided' : verdict;
-  return { style, text: VERDICT_NAMES[style] };
+  // The fork's own testcase passes in the terminal, which knows of no original.
+  if (verdict === 'holds' && originalRun && findUncheckedFailure(originalRun, { verdict, rows }))
+    return { style: 'undecided', text: 'passed, but the failure is not checked' };
+  return { style: verdict, text: VERDICT_NAMES[verdict] };
 }
 
 /** Says why a fork cannot tell whether a failure of an earlier run is gone. Only the check that failed can. */
@@ -57,4 +58,9 @@ export function findUncheckedFailure(earlier: RunOutcome, fork: JudgedOutcome): 
 
 function isIntendedFailure({ wanted, met }: JudgedOutcome['rows'][number]): boolean {
   return wanted === 'broken' && met;
+}
+
+/** After an impossible state, only a partial score is shown. */
+export function isWithheld({ earned, gradable }: PointsTable, facts: RunFacts | undefined): boolean {
+  return Boolean(facts?.violations.length) && !facts?.keepsPoints && earned === gradable;
 }
