@@ -12,7 +12,6 @@ import {
   optionalWithUsualDefault,
   recordOf,
   required,
-  scalar,
 } from '../../../sim/scenario/file/schema-builders.ts';
 import type { HttpApi } from '../../../sim/scenario/http-api.ts';
 import {
@@ -43,12 +42,10 @@ function oneOrMore(item: ReturnType<typeof text>, noun: string) {
 }
 
 function serverName<const Name extends string>(names: readonly Name[]) {
-  return scalar<Name>((input) => names.find((name) => name === input), {
-    allowed:
-      'postgres, mysql, mongodb or redis, as installed; http or smtp, as a stand-in; any other server has a command, such as memcached -p 11211',
-    words: names,
-    json: { enum: names },
-  });
+  return oneOf(
+    names,
+    'postgres, mysql, mongodb or redis, as installed; http or smtp, as a stand-in; any other server has a command, such as memcached -p 11211',
+  );
 }
 
 const serviceName = matching(
