@@ -14,14 +14,13 @@ export class UnreadInput {
   readonly #byKind = new Map<Kind, { readonly first: string; count: number; lastLine: number }>();
 
   add(kind: Kind, text: string, line: number): void {
-    const entry = this.#byKind.get(kind) ?? {
+    const entry = this.#byKind.getOrInsertComputed(kind, () => ({
       first: `${formatShortValue(text.trim())} in line ${line}`,
       count: 1,
       lastLine: line,
-    };
+    }));
     if (entry.lastLine !== line) entry.count += 1;
     entry.lastLine = line;
-    this.#byKind.set(kind, entry);
   }
 
   formatNotes(): readonly string[] {

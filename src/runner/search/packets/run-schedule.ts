@@ -87,9 +87,8 @@ export function runSchedule(baseScenario: Scenario, deviations: Schedule): Sched
       tracker.add(event);
       if (!INPUT_EVENTS.includes(event.kind) || !('node' in event)) return;
       const host = hostNumber(event.node, hostCount);
-      const ticks = inputTicksByHost.get(host) ?? [];
+      const ticks = inputTicksByHost.getOrInsert(host, []);
       if (ticks.at(-1) !== event.tick) ticks.push(event.tick);
-      inputTicksByHost.set(host, ticks);
     });
     met = judged.met;
   });

@@ -21,14 +21,13 @@ export function createBatchWorkers(
 
 /** Hands batches to workers until the source is empty. The unreported seeds of a lost worker are rerun one at a time. */
 export class BatchFeeder implements Execution {
-  readonly ended: Promise<void>;
+  readonly #end = Promise.withResolvers<void>();
+  readonly ended = this.#end.promise;
   readonly #source: BatchSource;
   readonly #workers: readonly BatchWorker[];
   readonly #idleWorkers: Set<BatchWorker>;
   readonly #onResult: OnBatchResult;
   readonly #crashIsolation: CrashIsolation;
-  #resolve: () => void = () => {};
-  #reject: (error: unknown) => void = () => {};
   #isStopped = false;
 
   constructor(source: BatchSource, workers: readonly BatchWorker[], onResult: OnBatchResult) {
@@ -37,17 +36,13 @@ export class BatchFeeder implements Execution {
     this.#idleWorkers = new Set(workers);
     this.#onResult = onResult;
     this.#crashIsolation = new CrashIsolation(source);
-    this.ended = new Promise((resolve, reject) => {
-      this.#resolve = resolve;
-      this.#reject = reject;
-    });
     this.#assignIdleWorkers();
   }
 
   stop(): void {
     this.#isStopped = true;
     for (const worker of this.#workers) worker.close();
-    this.#resolve();
+    this.#end.resolve();
   }
 
   #assignIdleWorkers(): void {
@@ -55,7 +50,7 @@ export class BatchFeeder implements Execution {
       const assignment = this.#isStopped ? undefined : this.#source.take();
       if (assignment === undefined) break;
       this.#run(worker, assignment).catch((error) => {
-        this.#reject(error);
+        this.#end.reject(error);
         this.stop();
       });
     }

@@ -75,9 +75,7 @@ export class KeyCensus {
     if (ring === undefined) return;
     this.#rangeByArc = Array.from({ length: ring.arcCount }, (_, arc) => {
       const replicas = [...ring.preferenceListOfArc(arc, this.#replicaCount)].sort((a, b) => a - b);
-      const range = this.#ranges.get(replicas.join()) ?? { replicas, keys: 0, digest: 0 };
-      this.#ranges.set(replicas.join(), range);
-      return range;
+      return this.#ranges.getOrInsert(replicas.join(), { replicas, keys: 0, digest: 0 });
     });
   }
 

@@ -25,10 +25,9 @@ export class AtomicCounts {
 
   add(operation: AtomicKind, result: string, seconds: number): void {
     const name = `${operation} ${result}`;
-    const totals = this.#totals.get(name) ?? { operation, result, count: 0, seconds: 0 };
+    const totals = this.#totals.getOrInsert(name, { operation, result, count: 0, seconds: 0 });
     totals.count += 1;
     totals.seconds += seconds;
-    this.#totals.set(name, totals);
   }
 
   list(family: 'transaction' | 'lock'): readonly Readonly<Totals>[] {
