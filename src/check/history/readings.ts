@@ -1,5 +1,5 @@
 /** Other readings of recorded results, which options turn on. Each changes the table in place. */
-import { isList, type Json } from '../../base/lib/json.ts';
+import { isList, type Json, mapValues } from '../../base/lib/json.ts';
 import { isObject } from '../json-shapes.ts';
 import { type EventTable, eventCode } from './event-table.ts';
 import { forEachSuccess, type PairedEvents } from './pair-events.ts';
@@ -68,7 +68,5 @@ function convertNumericTexts(value: Json): Json {
   if (typeof value === 'string') return parseNumericText(value);
   if (isList(value)) return value.map(convertNumericTexts);
   if (!isObject(value)) return value;
-  return Object.fromEntries(
-    Object.entries(value).map(([name, member]) => [name, convertNumericTexts(member)]),
-  );
+  return mapValues(value, convertNumericTexts);
 }

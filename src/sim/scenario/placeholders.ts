@@ -2,7 +2,7 @@
  * Fills in `${host}`, `${index}`, `${address}`, `${peers}` and `${others}`, which let the hosts of a cluster share one
  * command. `${address.db1}` and `${peers.db}` are about other services, and `${peers:{host}:2380}` has a template.
  */
-import { mapTexts } from '../../base/lib/json.ts';
+import { mapTexts, mapValues } from '../../base/lib/json.ts';
 import { isStandby } from './actions.ts';
 import { HostNames } from './addresses.ts';
 import { type Placeholder, replacePlaceholders } from './placeholder-syntax.ts';
@@ -76,17 +76,12 @@ function mapFilledTexts(
   fields: object,
   change: (text: string, field: string) => string,
 ): Readonly<Record<string, unknown>> {
-  return Object.fromEntries(
-    Object.entries(fields).map(([field, value]) => {
-      if (!FILLED_FIELDS.includes(field)) return [field, value];
-      const map = <Data>(data: Data): Data => mapTexts(data, (text) => change(text, field));
-      // The paths of files are filled in too.
-      return [
-        field,
-        field === 'files' && value ? Object.fromEntries(map(Object.entries(value))) : map(value),
-      ];
-    }),
-  );
+  return mapValues(fields as Record<string, unknown>, (value, field) => {
+    if (!FILLED_FIELDS.includes(field)) return value;
+    const map = <Data>(data: Data): Data => mapTexts(data, (text) => change(text, field));
+    // The paths of files are filled in too.
+    return field === 'files' && value ? Object.fromEntries(map(Object.entries(value))) : map(value);
+  });
 }
 
 function isWellFormed({ name, offset, template, isMalformed }: Placeholder): boolean {

@@ -3,6 +3,7 @@
  * is read, so that it goes on showing its failure, and so that no other code has to know of releases.
  */
 
+import { mapValues } from '../../base/lib/json.ts';
 import { type Expectation, UNCHECKED } from '../../sim/scenario/expectation.ts';
 import type { FaultEntry } from '../../sim/scenario/faults/entry-types.ts';
 import { hasFinalReads } from '../../sim/scenario/file/check-final-reads.ts';
@@ -31,7 +32,7 @@ const CHANGED_DEFAULTS: readonly ChangedDefault[] = [
     since: '0.11.0',
     restore: ({ clients }) =>
       clients && {
-        clients: mapValues<Clients[keyof Clients]>(clients, (one) =>
+        clients: mapValues<Clients[keyof Clients], Clients[keyof Clients]>(clients, (one) =>
           'setup' in one && one.setup ? { ...one, setup: 'rerun' } : one,
         ),
       },
@@ -87,11 +88,4 @@ function guessRelease({ finding, race, swarm, baseline, fieldsInFile }: Scenario
 
 function toNumber(release: string): number {
   return release.split('.').reduce((sum, part) => 1000 * sum + Number(part), 0);
-}
-
-function mapValues<Value>(
-  section: Readonly<Record<string, Value>>,
-  change: (value: Value) => Value,
-): Record<string, Value> {
-  return Object.fromEntries(Object.entries(section).map(([name, value]) => [name, change(value)]));
 }

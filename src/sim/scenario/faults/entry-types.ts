@@ -4,6 +4,7 @@
  */
 
 import { must } from '../../../base/lib/assert.ts';
+import { mapValues } from '../../../base/lib/json.ts';
 import type { UnnumberedAct } from '../act.ts';
 import { chooseHosts, createSelector } from '../expand/choose-hosts.ts';
 import { createFaultActs, type ExpansionContext } from '../expand/expansion.ts';
@@ -76,9 +77,7 @@ function toEntryTypes<F>(
   faults: object,
   toEntryType: (fault: F) => EntryType,
 ): Readonly<Record<string, EntryType>> {
-  return Object.fromEntries(
-    Object.entries(faults).map(([entryKind, fault]) => [entryKind, toEntryType(fault as F)]),
-  );
+  return mapValues(faults as Record<string, F>, toEntryType);
 }
 
 /** A host fault expands into one act that starts it and, at `until`, one that ends it on the same hosts. */

@@ -1,3 +1,4 @@
+import { mapValues } from '../../../base/lib/json.ts';
 import type { Fields } from './acts.ts';
 
 const DEFAULT_HOST_NAME = /^n([1-9]\d*)$/;
@@ -14,22 +15,18 @@ export function renameHosts(entry: Fields, names: readonly string[]): Fields {
     }
     if (Array.isArray(value)) return value.map(rename);
     if (typeof value !== 'object' || value === null) return value;
-    return mapFields(value as Fields, (_, member) => rename(member));
+    return mapValues(value as Fields, rename);
   };
   // In a client request, only `by` is a host. Other strings are user data that may merely look like one.
   const renameBy = (fields: Fields): Fields =>
-    mapFields(fields, (name, member) => (name === 'by' ? rename(member) : member));
+    mapValues(fields, (member, name) => (name === 'by' ? rename(member) : member));
   if ('call' in entry) return renameBy(entry);
   const renameAim = (fields: Fields): Fields =>
-    mapFields(fields, (name, member) =>
+    mapValues(fields, (member, name) =>
       ['request', 'reply', 'lookup'].includes(name) ? member : rename(member),
     );
-  return mapFields(entry, (name, value) => {
+  return mapValues(entry, (value, name) => {
     if (name === 'aim') return renameAim(value as Fields);
     return name === 'operation' ? renameBy(value as Fields) : rename(value);
   });
-}
-
-function mapFields(fields: Fields, map: (name: string, value: unknown) => unknown): Fields {
-  return Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, map(name, value)]));
 }

@@ -90,8 +90,3 @@ export function createExists(exists: FileCall, runAsync: RunAsync): FileCall {
   };
   return Object.assign(existsWithCallback, { [promisify.custom]: withPromise(exists, runAsync) });
 }
-
-/** Applies `convert` to each function in a record. */
-export function mapCalls<T>(calls: FileCalls, convert: (call: FileCall) => T): Readonly<Record<string, T>> {
-  return Object.fromEntries(Object.entries(calls).map(([name, call]) => [name, convert(call)]));
-}
