@@ -190,11 +190,14 @@ export class Stage {
 
   #use<Result>(run: FlowRun, use: (run: FlowRun) => Result): Result {
     this.runCount += 1;
-    using session = run.session;
-    const result = use(run);
-    for (const event of session.rareEvents)
-      if (event.kind === 'noted' && event.note.kind === 'not-simulated')
-        throw new UntestableError(event.note.text);
-    return result;
+    try {
+      const result = use(run);
+      for (const event of run.session.rareEvents)
+        if (event.kind === 'noted' && event.note.kind === 'not-simulated')
+          throw new UntestableError(event.note.text);
+      return result;
+    } finally {
+      run.session.close();
+    }
   }
 }
