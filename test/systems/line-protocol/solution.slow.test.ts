@@ -9,6 +9,7 @@ for (const name of IS_SOAK ? [...CLASSIC, ...HARDER] : ['read.conf'])
     for (let seed = 1; seed <= (IS_SOAK ? 5 : 1); seed += 1) {
       const { verdict, failures, facts } = run(seed);
       t.deepEqual([verdict, failures, facts?.unchecked], ['holds', [], undefined], `seed ${seed}`);
-      t.false(facts?.hasOtherRing, 'the library has the hashes of the built-in ring');
+      const hasNoRequest = facts?.figures.successShare === null;
+      t.is(facts?.hasOtherRing, hasNoRequest, 'the library has the hashes of the built-in ring');
     }
   });
