@@ -46,18 +46,24 @@ const CHANGED_DEFAULTS: readonly ChangedDefault[] = [
       },
   },
   { since: '0.14.0', restore: ({ faults }) => ({ faults: faults.map(markIfAdded) }) },
-  { since: '0.14.0', restore: (file) => ({ expect: keepFinalReadsChecked(file) }) },
+  { since: '0.14.0', restore: keepFinalReadsChecked },
 ];
 
 /** A stated `linearizable` checked the final reads itself, so no line for another checker excused them. */
-function keepFinalReadsChecked(file: ScenarioFile): readonly Expectation[] {
-  const { services, baseline, expect } = file;
+function keepFinalReadsChecked(file: ScenarioFile): Partial<ScenarioFile> | undefined {
+  const { services, baseline, expect, remarks } = file;
   const register = expect.find(({ checker }) => checker === 'register')?.wanted;
   if (!services || !hasFinalReads(file) || (register !== 'linearizable' && register !== 'holds'))
-    return expect;
+    return undefined;
   const hasDenyingHosts = typeof baseline === 'object' && baseline.denying > 0;
   const checkers = ['acknowledged-writes', ...(hasDenyingHosts ? [] : ['convergence'])];
-  return expect.filter(({ checker, wanted }) => wanted !== UNCHECKED || !checkers.includes(checker));
+  const ignored = expect.filter(({ checker, wanted }) => wanted === UNCHECKED && checkers.includes(checker));
+  const formatRemark = ({ checker }: Expectation): string =>
+    `${checker}: ${UNCHECKED} is ignored, as in the release that saved this scenario; remove savedBy to apply it`;
+  return {
+    expect: expect.filter((one) => !ignored.includes(one)),
+    remarks: [...remarks, ...ignored.map(formatRemark)],
+  };
 }
 
 /** Only its ID showed that a user had added a request in a fork. */
