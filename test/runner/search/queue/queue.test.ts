@@ -18,7 +18,8 @@ withRedis('a sweep through a queue has the same summary as one with local worker
   const redis = await redisFor(t);
   const scripts = [{ ...SCRIPT, crashAt: [5] }, {}];
   const broker = await connect(t, redis.url);
-  for (let i = 0; i < 2; i += 1) startQueueWorker(t, await connect(t, redis.url));
+  // On a busy machine a short lease would expire, which ends a seed for another reason.
+  for (let i = 0; i < 2; i += 1) startQueueWorker(t, await connect(t, redis.url), { leaseMs: 60_000 });
   const [there, here] = await Promise.all([
     sweepScripted(scripts, { to: 80, executor: queueExecutor(broker, scripts) }),
     sweepScripted(scripts, { to: 80 }),
