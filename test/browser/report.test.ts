@@ -188,6 +188,7 @@ inBrowser('on paper a report is its summary and the band of time; markup in keys
 
 inBrowser('the report of an own node names it', async (t) => {
   const { page } = await openAt(await report(t, 'singlefailure.conf', '--protocol', writeNode(t, [])));
-  t.regex(await page.locator('header').first().innerText(), /singlefailure with node\.ts/);
+  await page.locator('[data-digest]').waitFor();
+  t.regex(await page.locator('header.recorded').innerText(), /singlefailure with node\.ts/);
   await page.close();
 });
