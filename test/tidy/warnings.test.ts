@@ -175,6 +175,9 @@ const REASONS = {
     ['JOIN', 'a cluster may refuse a change of members during a fault; its other members are checked'],
   ],
   'tester/scenario/expand/complete.ts': [['listRemarks', SETTING]],
+  'tester/scenario/migrate.ts': [
+    ['formatRemark', 'it names a line that no longer excuses a failure, so more is checked'],
+  ],
   'runner/run/recovery/ledger.ts': [
     ['register:', 'the scenario names a model that compares only the last reads'],
     ['reads: 0', 'the scenario asks for no reads; a fault without a later read leaves the run undecided'],
