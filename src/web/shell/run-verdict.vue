@@ -4,7 +4,7 @@
 
 import { computed } from 'vue';
 import { createBadge } from '../../runner/report/terminal/damage.ts';
-import { isWithheld } from '../../runner/report/terminal/verdict-label.ts';
+import { isWithheld } from '../../runner/report/terminal/points.ts';
 import { usePlayer } from '../player/player.ts';
 
 const CROSS_ICON = 'M4 4l8 8M12 4l-8 8';

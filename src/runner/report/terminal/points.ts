@@ -3,7 +3,6 @@ import { sanitize } from '../../../sim/trace/format/name.ts';
 import type { RunFacts } from '../../run/simulate.ts';
 import type { Paint } from './paint.ts';
 import { createStatusCell, formatTable, INDENT_CELL } from './table.ts';
-import { isWithheld } from './verdict-label.ts';
 
 /** Formats the score table of a graded run: a pass mark, the points, the claim and what was observed. */
 export function formatPointsTable({ rows }: Pick<PointsTable, 'rows'>, paint: Paint): readonly string[] {
@@ -38,4 +37,9 @@ export function formatTotal(table: PointsTable, facts?: RunFacts): string {
   return table.gradable === 0
     ? `none of ${table.total} points can be graded`
     : `${formatPointsScore(table)} points`;
+}
+
+/** After an impossible state, only a partial score is shown. */
+export function isWithheld({ earned, gradable }: PointsTable, facts: RunFacts | undefined): boolean {
+  return Boolean(facts?.violations.length) && !facts?.keepsPoints && earned === gradable;
 }

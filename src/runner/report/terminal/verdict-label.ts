@@ -1,7 +1,6 @@
-import { isMissed, type PointsTable } from '../../../check/points-table.ts';
+import { isMissed } from '../../../check/points-table.ts';
 import { withoutIdleRows } from '../../run/idle-rows.ts';
 import type { JudgedRow } from '../../run/judge.ts';
-import type { RunFacts } from '../../run/simulate.ts';
 import { VERDICT_NAMES, type Verdict } from '../../run/verdict.ts';
 import type { RunOutcome } from '../recording/playback.ts';
 
@@ -58,9 +57,4 @@ export function findUncheckedFailure(earlier: RunOutcome, fork: JudgedOutcome): 
 
 function isIntendedFailure({ wanted, met }: JudgedOutcome['rows'][number]): boolean {
   return wanted === 'broken' && met;
-}
-
-/** After an impossible state, only a partial score is shown. */
-export function isWithheld({ earned, gradable }: PointsTable, facts: RunFacts | undefined): boolean {
-  return Boolean(facts?.violations.length) && !facts?.keepsPoints && earned === gradable;
 }
