@@ -126,7 +126,7 @@ test('no summary hides missing keys or misplaced copies', async (t) => {
     /read 1 key in 4 requests: 0 ok, 4 not found.*5 requests: 1 ok, 4 reads found no value, 0 failed/s,
   );
   t.regex(stdout, /three current copies somewhere; a replica lacks its copy/);
-  t.regex(stdout, /failed: 3\/4 expectations met/);
+  t.regex(stdout, /failed: 4\/5 expectations met/);
 });
 
 test('explain follows the key of a wrong reply, names isolated nodes, and simulates no futures', async (t) => {

@@ -54,9 +54,19 @@ export function listExpectations(scenario: Scenario, trace: TraceIndex): readonl
 /** `end`, or a fault that never ends, rules out the final reads. The other operations are then the only evidence. */
 function hasEvidence({ checker }: Expectation, scenario: Scenario, trace: TraceIndex): boolean {
   if (runsBuiltInStore(scenario)) return trace.requests.size > 0;
+  if (checker === 'all-answered') return hasUnjudgedRequest(scenario, trace);
   if (trace.recoveryEnded !== undefined) return true;
   const hasRead = listOperationAccesses(trace).some(isRead);
   return checker === 'register' && (scenario.workload?.reads.numerator !== 0 || hasRead);
+}
+
+/** A stated result is judged anyway, and may be a failure. Reads alone find no value, and so need not succeed. */
+function hasUnjudgedRequest(scenario: Scenario, trace: TraceIndex): boolean {
+  const [reads, answers] = [expectedReads(scenario), expectedAnswers(scenario)];
+  return trace.requests
+    .values()
+    .filter(({ id }) => !reads.has(id) && !answers.has(id))
+    .some(({ requested, replied }) => replied.length === 0 || requested[0]?.event.operation.kind !== 'read');
 }
 
 /** Returns the checkers that must hold whether or not the scenario names them. */

@@ -6,6 +6,7 @@
  */
 
 import { type CheckerName, type Expectation, RECOVERY_CHECKERS, UNCHECKED } from './expectation.ts';
+import { runsStore } from './own-node.ts';
 import type { Scenario } from './scenario.ts';
 import { runsBuiltInStore } from './scenario.ts';
 import { isAtomicKind } from './workload.ts';
@@ -32,6 +33,9 @@ function listDefaults(scenario: Scenario): readonly Expectation[] {
   const { workload, recoveryTicks } = scenario;
   if (runsBuiltInStore(scenario) && !allowsLoss(scenario) && !isAtomicKind(workload?.kind))
     return [{ checker: 'register', wanted: 'promised' }];
+  // An own node that serves no request would pass all other checks, unless it gets points.
+  if (scenario.protocol?.ownNode && scenario.grading === undefined && !expectsLoss(scenario))
+    return [toPromise('all-answered')];
   if (workload?.target === undefined || expectsLoss(scenario)) return [];
   const defaults: Expectation[] = [];
   if (recoveryTicks === undefined && workload.finalReads)
@@ -45,11 +49,11 @@ function toPromise(checker: CheckerName): Expectation {
 }
 
 /**
- * Whether a check is what the scenario gets without `expect`. For the built-in store, a stated `promised` is more: it
+ * Whether a check is what the scenario gets without `expect`. For a store, a stated one is more: `promised` then
  * applies under faults that void the promise too.
  */
 export function isDefault(scenario: Scenario, { checker, wanted }: Expectation): boolean {
-  if (runsBuiltInStore(scenario) && findStated(scenario, checker)) return false;
+  if (runsStore(scenario) && findStated(scenario, checker)) return false;
   return listDefaults(scenario).some(
     (one) => one.checker === checker && [one.wanted, 'holds'].includes(wanted),
   );

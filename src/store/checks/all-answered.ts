@@ -7,8 +7,13 @@ import type { StoreTrace } from './store-trace.ts';
 /**
  * Checks that each operation gets a reply, even if that is a failure, unless its coordinator has a fault or the run
  * ends within `maxTicks`. A store that fails every operation would pass this, so such a run is undecided.
+ * @param endTick only a run with stated expectations has an event in its last tick
  */
-export function checkAllAnswered(trace: StoreTrace, { maxTicks }: { readonly maxTicks: number }): Judgement {
+export function checkAllAnswered(
+  trace: StoreTrace,
+  maxTicks: number,
+  endTick: number = trace.lastTick,
+): Judgement {
   const requests = [...trace.requests.values()];
   const successCount = requests.filter(({ replied }) => replied[0]?.event.outcome.kind === 'ok').length;
   const seen = `${successCount} of ${formatCount(requests.length, 'operation')} succeeded`;
@@ -18,8 +23,7 @@ export function checkAllAnswered(trace: StoreTrace, { maxTicks }: { readonly max
     if (event === undefined || replied.length > 0) continue;
     const { node, tick, operation } = event;
     const deadline = tick + maxTicks;
-    if (deadline >= trace.lastTick || timeline.findFault(node, tick, deadline, ['down', 'paused', 'slow']))
-      continue;
+    if (deadline >= endTick || timeline.findFault(node, tick, deadline, ['down', 'paused', 'slow'])) continue;
     const why = `operation ${id} (${operation.kind} of ${operation.key}), sent to node ${node} at tick ${tick}, was never answered`;
     return { verdict: broken({ kind: 'an operation without a reply', why, events: [event] }), seen };
   }

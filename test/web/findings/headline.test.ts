@@ -109,6 +109,7 @@ test("a request that an own node never answers is one of the run's failures", (t
 profile: classic
 cluster: { nodes: 4 }
 faults: [{ at: 50, operation: { read: k, by: n1 } }]
+expect: { all-answered: unchecked }
 end: 400`;
   const file = join(temporaryFolder(t), 'a.yaml');
   writeFileSync(file, text);

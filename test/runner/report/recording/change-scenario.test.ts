@@ -66,5 +66,5 @@ test('a fork in which no read is answered does not pass by its writes', (t) => {
   ]);
   const scenario = loadTestcase(join(testcases, 'read.conf'), { protocol }).build(1);
   const fork = changeScenario(scenario, [{ at: 690, slow: 'n1', by: 1 }]);
-  t.is(playScenario(fork).playback.outcome.verdict, 'undecided');
+  t.is(playScenario(fork).playback.outcome.verdict, 'broken');
 });
