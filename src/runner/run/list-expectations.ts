@@ -60,13 +60,10 @@ function hasEvidence({ checker }: Expectation, scenario: Scenario, trace: TraceI
   return checker === 'register' && (scenario.workload?.reads.numerator !== 0 || hasRead);
 }
 
-/** A stated result is judged anyway, and may be a failure. Reads alone find no value, and so need not succeed. */
+/** A stated result is judged anyway, and may be a failure. */
 function hasUnjudgedRequest(scenario: Scenario, trace: TraceIndex): boolean {
   const [reads, answers] = [expectedReads(scenario), expectedAnswers(scenario)];
-  return trace.requests
-    .values()
-    .filter(({ id }) => !reads.has(id) && !answers.has(id))
-    .some(({ requested, replied }) => replied.length === 0 || requested[0]?.event.operation.kind !== 'read');
+  return trace.requests.values().some(({ id }) => !reads.has(id) && !answers.has(id));
 }
 
 /** Returns the checkers that must hold whether or not the scenario names them. */

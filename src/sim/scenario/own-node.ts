@@ -57,6 +57,9 @@ export function refusesRequests({ protocol, workload, acts }: Scenario): boolean
   return protocol?.ownNode?.isSolution === true && !workload && acts.every(({ kind }) => kind !== 'request');
 }
 
+/** What the framework of the course can ask of a solution. */
+export const SOLUTION_VERBS: readonly string[] = ['create', 'read', 'update', 'delete'];
+
 /** Whether the hosts run a key-value store that observers can look into: the built-in one, or an own node. */
 export function runsStore(scenario: Pick<Scenario, 'protocol' | 'system'>): boolean {
   return runsBuiltInStore(scenario) || scenario.protocol?.ownNode !== undefined;

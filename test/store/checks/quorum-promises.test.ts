@@ -62,7 +62,7 @@ const pending = [
 ];
 const end = atTick(100, healed);
 
-testChecker('all-answered', (trace) => checkAllAnswered(trace, 60), [
+testChecker('all-answered', (trace) => checkAllAnswered(trace, { maxTicks: 60 }), [
   {
     title: 'a failure is an answer',
     events: [pending, replied(1, 'failed unavailable'), end],

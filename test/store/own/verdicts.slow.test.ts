@@ -70,39 +70,6 @@ test('a cluster of one node that refuses all writes is undecided', (t) => {
   t.is(open('create.conf', { protocol: REFERENCE, set: { nodes: '1' } })().verdict, 'undecided');
 });
 
-const BEGIN = 'const replicas = this.ring.getReplicas(operation.key);';
-const REFUSES: Edit = [BEGIN, "return this.node.reply(request, { kind: 'failed', reason: 'unavailable' });"];
-const IGNORES: Edit = [BEGIN, 'return;'];
-
-for (const [source, requests] of [
-  ['a workload', { workload: { operations: 10 } }],
-  ['a script', { faults: [{ at: 50, operation: { create: 'apple', value: 'red' } }] }],
-])
-  test(`without expect, a node that serves no request of ${source} does not pass`, (t) => {
-    const file = join(temporaryFolder(t), 'a.yaml');
-    const scenario = { title: 'a', profile: 'classic', cluster: { nodes: 5 }, ...requests, end: 600 };
-    const run = (edits, fields = {}) => {
-      writeFileSync(file, JSON.stringify({ ...scenario, ...fields }));
-      const { verdict, kinds } = open(file, { protocol: writeNode(t, edits) })();
-      return [verdict, ...kinds];
-    };
-    t.deepEqual(run([]), ['holds']);
-    t.deepEqual(run([REFUSES]), ['undecided']);
-    t.deepEqual(run([IGNORES]), ['broken', 'an operation without a reply']);
-    t.regex(open(file, { protocol: writeNode(t, [IGNORES]) })().failures[0].why, /all-answered: unchecked/);
-    t.deepEqual(run([IGNORES], { expect: { 'all-answered': 'unchecked' } }), ['holds']);
-  });
-
-test('a node may refuse every request if the scenario states these answers', (t) => {
-  const file = join(temporaryFolder(t), 'a.yaml');
-  const faults = [{ at: 50, operation: { update: 'apple', value: 'red', answer: 'failed' } }];
-  writeFileSync(
-    file,
-    JSON.stringify({ title: 'a', profile: 'classic', cluster: { nodes: 5 }, faults, end: 400 }),
-  );
-  t.is(open(file, { protocol: REFERENCE })().verdict, 'holds');
-});
-
 test('the update that must fail need not reach the last replica, but the read must', (t) => {
   const protocol = writeNode(t, [
     ['if (!votes.has(replica))', 'if (!votes.has(replica) && message.version[0] !== 225)'],

@@ -149,6 +149,21 @@ test('a line finds its request however early that is, and whatever the clock sho
   t.regex(stdout, /quorum-arithmetic +passed +1 success/);
 });
 
+test('a put is refused, since the framework cannot send it', async (t) => {
+  const { folder, run } = createProject(t);
+  const runWith = (fields) => {
+    const scenario = { title: 'a', profile: 'classic', cluster: { nodes: 5 }, end: 400, ...fields };
+    writeFileSync(join(folder, 'a.yaml'), JSON.stringify(scenario));
+    return run('a.yaml');
+  };
+  for (const fields of [
+    { workload: { operations: 20 } },
+    { faults: [{ at: 50, operation: { put: 'k', value: 'v' } }] },
+  ])
+    t.regex((await runWith(fields)).stderr, /sends put, which a solution lacks; allowed: .* kind: crud/);
+  t.regex((await runWith({ workload: { kind: 'crud', operations: 20 } })).stdout, /all-answered +passed/);
+});
+
 test('what a node prints is in a file of the run and among its events, and is no command', async (t) => {
   const { folder, seed, run } = createProject(t, 'PRINTS');
   const { status, stdout } = await run('create.conf');
