@@ -60,12 +60,6 @@ for (const [name, fields] of Object.entries({
   },
   'a read at a crashed node': { faults: [...OUTAGE, { at: 50, operation: { read: 'apple', by: 'n4' } }] },
   'a read in the last tick': { faults: [{ at: 599, operation: { read: 'apple' } }] },
-  'a create that is stated to fail': {
-    faults: [
-      { at: 20, operation: { create: 'apple', value: 'red', answer: 'ok' } },
-      { at: 50, operation: { create: 'apple', value: 'green', answer: 'failed' } },
-    ],
-  },
   'a frozen clock': {
     workload: { operations: 30 },
     end: 700,
@@ -75,6 +69,17 @@ for (const [name, fields] of Object.entries({
   test(`the reference node passes ${name}`, (t) => {
     t.is(run(t, [], fields).verdict, 'holds');
   });
+
+test('all-answered is no default if the scenario states the result of every request', (t) => {
+  const faults = [
+    { at: 20, operation: { create: 'apple', value: 'red', answer: 'ok' } },
+    { at: 50, operation: { create: 'apple', value: 'green', answer: 'failed' } },
+    { at: 60, operation: { read: 'apple', expect: 'red' } },
+  ];
+  const { verdict, rows } = run(t, [], { faults });
+  t.is(verdict, 'holds');
+  t.false(rows.some(({ checker }) => checker === 'all-answered'));
+});
 
 function playFork(file, protocol, change) {
   const scenario = loadTestcase(join(testcases, file), { protocol }).build(1);

@@ -68,3 +68,11 @@ test('a fork in which no read is answered does not pass by its writes', (t) => {
   const fork = changeScenario(scenario, [{ at: 690, slow: 'n1', by: 1 }]);
   t.is(playScenario(fork).playback.outcome.verdict, 'broken');
 });
+
+test('a fork may not send a put to a solution', (t) => {
+  const scenario = loadTestcase(join(testcases, 'read.conf'), { protocol: writeNode(t, []) }).build(1);
+  const protocol = { ...scenario.protocol, ownNode: { settings: {}, isSolution: true } };
+  const changes = [{ at: 160, operation: { put: 'k', value: 'v' } }];
+  t.notThrows(() => changeScenario(scenario, changes));
+  t.throws(() => changeScenario({ ...scenario, protocol }, changes), { message: /a solution has no put/ });
+});
