@@ -28,3 +28,21 @@ export const MOVED_PUT_MUTANTS: readonly Mutant[] = [
     breaks: 'the ballot does not look for the version that some replicas have stored',
   },
 ];
+
+/** Bugs that show when a plain put outranks the record of a retry. */
+export const OUTRANKED_RETRY_MUTANTS: readonly Mutant[] = [
+  {
+    name: 'ballot-drops-marks',
+    file: 'src/store/node/replication/lineage.ts',
+    find: 'if (marks.length === 0) return newest;',
+    replace: 'if (marks.length >= 0) return newest;',
+    breaks: 'a ballot builds on a plain record, without the marks that the other replicas have',
+  },
+  {
+    name: 'repair-drops-marks',
+    file: 'src/store/node/replication/cluster-replica.ts',
+    find: 'hasMarks(known.storedRecord)',
+    replace: 'hasMarks(undefined)',
+    breaks: 'repair replaces a record that has the mark of a retry with a plain one',
+  },
+];

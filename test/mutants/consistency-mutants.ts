@@ -61,7 +61,7 @@ export const CONSISTENCY_MUTANTS: readonly Mutant[] = [
   {
     name: 'forgotten-means-never',
     file: 'src/store/node/replication/plan-ballot.ts',
-    find: 'lineageLength > 0 && mayBeForgotten(member, newest)',
+    find: 'lineageLength > 0 && mayBeForgotten(member, newest, mayBePurged)',
     replace: 'false',
     breaks: 'a request that the record does not list any more is taken for one that was never applied',
   },

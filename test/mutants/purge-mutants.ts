@@ -27,22 +27,22 @@ export const PURGE_MUTANTS: readonly Mutant[] = [
   {
     name: 'purged-by-age',
     file: 'src/store/node/repair/tombstone-purge.ts',
-    find: 'const comparedAt = purgeCompares ? findOldestComparisonTick(results, now) : now;',
-    replace: 'const comparedAt = now;',
+    find: 'this.#parts = parts;',
+    replace: 'this.#parts = parts; this.#settings = { ...settings, purgeCompares: false };',
     breaks: 'a tombstone is purged by its age alone, even while a replica is away',
   },
   {
     name: 'unlike-slice-purged',
     file: 'src/store/node/repair/tombstone-purge.ts',
-    find: '(purgeCompares && differsOnAnyMember(slice, results))',
-    replace: '(false)',
+    find: 'differingSlices.has(slice)',
+    replace: 'differingSlices.has(slice) && false',
     breaks: 'a tombstone is purged although its slice differs at another replica',
   },
   {
     name: 'purged-before-its-time',
     file: 'src/store/node/repair/tombstone-purge.ts',
-    find: 'comparedAt - hintLifeTicks',
-    replace: 'comparedAt',
+    find: 'this.#settings = settings;',
+    replace: 'this.#settings = { ...settings, hintLifeTicks: ticks(1) };',
     breaks: 'a tombstone is purged while older writes may still be in flight',
   },
   {
@@ -55,7 +55,7 @@ export const PURGE_MUTANTS: readonly Mutant[] = [
   {
     name: 'always-settled',
     file: 'src/store/node/repair/anti-entropy.ts',
-    find: 'return this.#fullMembership.isComplete && this.#stabilizer.isIdle && this.#log.state.lostKeys.size === 0;',
+    find: 'return this.#fullMembership.isComplete && this.#stabilizer.isIdle && hints.size + lostKeys.size === 0;',
     replace: 'return true;',
     breaks:
       'a node counts as settled although a member is absent, or it has records to send or has lost some',
@@ -84,8 +84,8 @@ export const PURGE_MUTANTS: readonly Mutant[] = [
   {
     name: 'floor-unknown-to-clocks',
     file: 'src/store/node/repair/anti-entropy.ts',
-    find: 'return { ring: this.#view.fingerprint, counter: this.#clock.counter };',
-    replace: 'return { ring: this.#view.fingerprint, counter: 0 };',
+    find: 'counter: this.#clock.counter,',
+    replace: 'counter: 0,',
     breaks: 'versions are issued below a purge floor, so atomic puts are acknowledged and lost',
   },
   {
@@ -108,5 +108,65 @@ export const PURGE_MUTANTS: readonly Mutant[] = [
     find: 'const tombstone = recordAt(record, date);',
     replace: 'const tombstone = { ...recordAt(record, date), version: { ...record.version, counter: now } };',
     breaks: 'the tombstone of an expired value takes its version from the clock, and deletes later writes',
+  },
+];
+
+/** Bugs in purging tombstones early, and in what the owners remember of that. */
+export const EARLY_PURGE_MUTANTS: readonly Mutant[] = [
+  {
+    name: 'no-early-purge',
+    file: 'src/store/node/repair/purge-sweep.ts',
+    find: 'PRESSURE_SHARE = 0.8',
+    replace: 'PRESSURE_SHARE = Infinity',
+    breaks: 'tombstones keep their whole life however full a node is',
+  },
+  {
+    name: 'snapshot-without-dates',
+    file: 'src/store/node/durability/tombstone-ages.ts',
+    find: '({ date, keys })',
+    replace: '({ date: date + 1_000_000, keys })',
+    breaks: 'the age of a tombstone does not survive a restart',
+  },
+  {
+    name: 'purged-write-retried',
+    file: 'src/store/node/replication/plan-ballot.ts',
+    find: '|| mayBePurged())',
+    replace: '|| (mayBePurged() && false))',
+    breaks: 'a retry is applied again after an early purge has erased its first attempt',
+  },
+  {
+    name: 'marked-tombstone-purged',
+    file: 'src/store/node/repair/purge-sweep.ts',
+    find: 'isEarly && hasMarks(record)',
+    replace: 'isEarly && hasMarks(undefined)',
+    breaks: 'a tombstone is purged early although the first attempt of a retried write may still arrive',
+  },
+  {
+    name: 'purge-unannounced',
+    file: 'src/store/node/repair/purge-sweep.ts',
+    find: 'return isKnown && storedAt',
+    replace: 'return (isKnown || isEarly) && storedAt',
+    breaks: 'a tombstone is purged early before all owners know of it',
+  },
+  {
+    name: 'purges-not-handed-over',
+    file: 'src/store/node/repair/purge-ledger.ts',
+    find: 'if (this.history.horizon === 0) return [];',
+    replace: 'if (this.history.horizon >= 0) return [];',
+    breaks: 'a node becomes an owner before it knows of earlier purges',
+  },
+  {
+    name: 'joining-node-judges-retry',
+    file: 'src/store/node/node.ts',
+    find: '!this.parts.purgeLedger.isComplete',
+    replace: 'false',
+    breaks: 'a node that has not heard of earlier purges applies a retry',
+  },
+  {
+    name: 'purged-beside-hint',
+    file: 'src/store/node/repair/anti-entropy.ts',
+    find: 'hints.size + lostKeys.size === 0',
+    replace: '0 * hints.size + lostKeys.size === 0',
+    breaks: 'a tombstone is purged early although a hint still has its value',
   },
 ];

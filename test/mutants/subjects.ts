@@ -1,5 +1,5 @@
 import { must } from '../../src/base/lib/assert.ts';
-import { MOVED_PUT_MUTANTS, RETRY_MUTANTS } from './attempt-mutants.ts';
+import { MOVED_PUT_MUTANTS, OUTRANKED_RETRY_MUTANTS, RETRY_MUTANTS } from './attempt-mutants.ts';
 import { CACHE_MUTANTS } from './cache-mutants.ts';
 import { CLUSTER_ID_MUTANTS, CLUSTER_TIME_MUTANTS, FULL_STOP_MUTANTS } from './cluster-mutants.ts';
 import { CONSISTENCY_MUTANTS } from './consistency-mutants.ts';
@@ -9,6 +9,12 @@ import { LEASES_OVER_RESTARTS, LEASES_UNDER_FAULTS } from './hunts/cache-hunts.t
 import { CRUD_UNDER_LOSS } from './hunts/classic-hunts.ts';
 import { LATE_DUPLICATES, ONE_REPLICA_DOWN, STEADY_GROUP } from './hunts/client-hunts.ts';
 import { DISK_ROT, REPEATED_POWER_CUTS } from './hunts/disk-hunts.ts';
+import {
+  HINT_AFTER_EARLY_PURGE,
+  OWNER_CUT_OFF_FROM_PURGE,
+  RESTARTS_BESIDE_TOMBSTONES,
+  RETRIES_AFTER_EARLY_PURGE,
+} from './hunts/early-purge-hunts.ts';
 import { HINTS_ONLY } from './hunts/hint-hunts.ts';
 import type { Hunt } from './hunts/hunt-plan.ts';
 import { INTERLEAVED_ROUNDS } from './hunts/interleaving-hunts.ts';
@@ -24,6 +30,7 @@ import {
   STAND_IN_AFTER_PURGE,
   WRITES_BESIDE_TOMBSTONE,
 } from './hunts/purge-hunts.ts';
+import { PUT_BESIDE_RETRY } from './hunts/retry-hunts.ts';
 import { CHANGING_RING, COMPETING_LEADERS, SUCCESSIVE_CHANGES } from './hunts/ring-hunts.ts';
 import { readHunt, readSwarmHunt } from './hunts/scenario-hunt.ts';
 import { LISTING_MUTANTS } from './listing-mutants.ts';
@@ -31,7 +38,7 @@ import { MEMBERSHIP_MUTANTS } from './membership-mutants.ts';
 import { MEMORY_MUTANTS } from './memory-mutants.ts';
 import type { Mutant } from './mutant.ts';
 import { OWNERSHIP_MUTANTS } from './ownership-mutants.ts';
-import { CLOCK_MUTANTS, PURGE_MUTANTS, RETIREMENT_MUTANTS } from './purge-mutants.ts';
+import { CLOCK_MUTANTS, EARLY_PURGE_MUTANTS, PURGE_MUTANTS, RETIREMENT_MUTANTS } from './purge-mutants.ts';
 import { REPAIR_MUTANTS } from './repair-mutants.ts';
 import { REPLICATION_MUTANTS } from './replication-mutants.ts';
 import { SWIM_MUTANTS } from './swim-mutants.ts';
@@ -113,6 +120,16 @@ export const SUBJECTS: readonly Subject[] = [
       readHunt('missed overwrite'),
     ],
   },
+  {
+    mutants: EARLY_PURGE_MUTANTS,
+    hunts: [
+      RESTARTS_BESIDE_TOMBSTONES,
+      HINT_AFTER_EARLY_PURGE,
+      OWNER_CUT_OFF_FROM_PURGE,
+      RETRIES_AFTER_EARLY_PURGE,
+      readSwarmHunt('early-purges'),
+    ],
+  },
   { mutants: RETIREMENT_MUTANTS, hunts: [readSwarmHunt('retired-promises')] },
   { mutants: CLOCK_MUTANTS, hunts: [readSwarmHunt('one-wrong-clock')] },
   { mutants: CLUSTER_ID_MUTANTS, hunts: [readSwarmHunt('two-clusters-stay-two')] },
@@ -166,6 +183,7 @@ export const SUBJECTS: readonly Subject[] = [
     ],
   },
   { mutants: RETRY_MUTANTS, hunts: [readSwarmHunt('overtaken-attempts')] },
+  { mutants: OUTRANKED_RETRY_MUTANTS, hunts: [PUT_BESIDE_RETRY, readSwarmHunt('retries-beside-puts')] },
   { mutants: MOVED_PUT_MUTANTS, hunts: [readSwarmHunt('puts-beside-first-ballots')] },
   {
     mutants: MEMORY_MUTANTS,

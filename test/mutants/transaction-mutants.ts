@@ -154,15 +154,16 @@ export const LOCK_SHORTCUT_MUTANTS: readonly Mutant[] = [
   {
     name: 'lock-purged-at-once',
     file: 'src/store/node/repair/tombstone-purge.ts',
-    find: 'comparedAt - lockLifeTicks',
-    replace: 'now',
+    find: 'this.#summarizeComparisons(now);\n    if (comparisons === undefined) return;\n    const latest = comparisons.startedAt -',
+    replace:
+      'this.#summarizeComparisons(now) ?? { results: [], differs: (_: number) => false };\n    const latest = now + 0 *',
     breaks: 'the tombstone of a lock is purged before every replica has it',
   },
   {
     name: 'retaken-lock-purged',
     file: 'src/store/node/repair/tombstone-purge.ts',
-    find: 'if (this.#lockSeenAt.size > 0) this.#lockSeenAt.delete(key);',
-    replace: '',
+    find: '!this.#lockSeenAt.delete(key)',
+    replace: '!this.#lockSeenAt.has(key)',
     breaks: 'a deleted lock is purged although it has been granted again',
   },
   {

@@ -5,7 +5,7 @@ import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
 import { broken, holds, undecided, type Verdict, vacuous } from '../../check/verdict.ts';
 import type { PlacedRecord, RareEvent } from '../../sim/trace/event.ts';
 import { type FinalCopy, findCopiesByKey, toFinalStateEvent } from './final-copies.ts';
-import type { StoreRequest, StoreTrace } from './store-trace.ts';
+import { isRetry, type StoreRequest, type StoreTrace } from './store-trace.ts';
 import type { AcknowledgedWrite } from './writes.ts';
 import { compareVersions, findAcknowledgedWrites, formatVersion, newestWriteByKey } from './writes.ts';
 
@@ -65,9 +65,10 @@ function findDeletions(trace: StoreTrace): ReadonlyMap<Key, Deletion> {
   return deletions;
 }
 
-/** Drops the keys that any replica overwrote with a newer version. */
-function dropRewrittenKeys(deletions: Map<Key, Deletion>, { requests }: StoreTrace): void {
-  for (const { replicaResults } of requests.values()) {
+/** Drops the keys that any replica overwrote with a newer version. A late first attempt may do that if its retry has not. */
+function dropRewrittenKeys(deletions: Map<Key, Deletion>, { requests, repeats }: StoreTrace): void {
+  const lateAttempts = repeats.values().filter((repeat) => !isRetry(repeat));
+  for (const { replicaResults } of [...requests.values(), ...lateAttempts]) {
     for (const { note } of replicaResults) {
       const deletion = deletions.get(note.key);
       if (deletion === undefined || note.verb === 'read' || !note.success || note.version === undefined)

@@ -123,10 +123,12 @@ export interface Settings extends CoreSettings, CacheSettings, Protections {
   /** The time in which a node compares its records once with every other member. 0 disables anti-entropy. */
   readonly antiEntropyIntervalTicks: Ticks;
   /**
-   * The maximum lifetime of a hint and the minimum lifetime of a tombstone. 0 disables hinted handoff and the
-   * purging of tombstones.
+   * The maximum lifetime of a hint, and the lifetime of a tombstone unless memory is short. 0 disables hinted
+   * handoff and the purging of tombstones.
    */
   readonly hintLifeTicks: Ticks;
+  /** The minimum lifetime of a tombstone while an owner is near `maxMemoryBytes`. */
+  readonly minTombstoneTicks: Ticks;
   /** The interval at which a node frees the consensus promises of keys without a record. 0 keeps them forever. */
   readonly retireIntervalTicks: Ticks;
   /** By how much the dates of two nodes may differ and still agree. With 0, each node trusts its own clock. */

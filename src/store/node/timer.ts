@@ -14,6 +14,7 @@ export const TIMERS = {
   buildTrees: createTimerId('anti-entropy', 3),
   retire: createTimerId('anti-entropy', 4),
   clocks: createTimerId('anti-entropy', 5),
+  purge: createTimerId('anti-entropy', 6),
   leases: createTimerId('operation', -1),
   resend: createTimerId('register', -1),
   forgetReplies: createTimerId('register', -2),

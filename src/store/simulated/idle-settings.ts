@@ -76,6 +76,12 @@ export const DEPENDENCIES: readonly Dependency[] = [
     remedy: 'without hints and purges; it needs hintLifeTicks above 0',
   },
   {
+    names: ['minTombstoneTicks'],
+    isMet: (settings) =>
+      settings.maxMemoryBytes !== undefined && settings.hintLifeTicks > 0 && !hasCapacity(settings),
+    remedy: 'without early purges; it needs maxMemoryBytes, hintLifeTicks above 0, and no capacity',
+  },
+  {
     names: ['antiEntropyIntervalTicks'],
     isMet: (settings) => !hasCapacity(settings),
     remedy:

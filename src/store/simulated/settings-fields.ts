@@ -121,8 +121,9 @@ const FIELDS = {
   ),
   hintLifeTicks: ticks(
     0,
-    'how long hints are kept at most, and tombstones at least; 0: no hints, no purging',
+    'how long hints are kept at most, and tombstones while memory lasts; 0: no hints, no purging',
   ),
+  minTombstoneTicks: ticks(1, 'how long tombstones are kept at least, when a node is near maxMemoryBytes'),
   retireIntervalTicks: ticks(
     0,
     'interval at which a node frees the promises of keys without a record; 0: never',

@@ -115,6 +115,7 @@ const ended = [
   decided(1, 'read', '5@n1+', { success: false }),
   replied(1, 'failed not-found'),
 ];
+const withToken = (event, token) => ({ ...event, operation: { ...event.operation, token } });
 testChecker('no resurrection', checkNoResurrection, [
   {
     title: 'a deleted key with its tombstones',
@@ -135,6 +136,21 @@ testChecker('no resurrection', checkNoResurrection, [
   {
     title: 'a key created again',
     events: [deleted, acknowledgedWrite(2, 'create b', '7@n1'), surveyedCopies('b 7@n1')],
+    expected: 'undecided',
+  },
+  {
+    title: 'a key created again by a first attempt that came after its retry',
+    events: [
+      deleted,
+      withToken(requested(2, 'create b'), { id: 'b', repeated: true }),
+      replied(2, 'unknown timeout'),
+      withToken(requested(3, 'create b'), { id: 'b', repeated: false }),
+      judged(3, 'create b', 3, '7@n1'),
+      healed,
+      requested(4, 'read'),
+      replied(4, 'ok b'),
+      surveyed(1, []),
+    ],
     expected: 'undecided',
   },
   {

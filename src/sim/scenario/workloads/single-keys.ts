@@ -22,6 +22,7 @@ export const KEY_WORKLOADS = {
     summary: 'writes, of which every eighth is a deletion',
     writes: ['put', 'put', 'put', 'put', 'put', 'put', 'put', 'delete'],
   },
+  'create-put': { summary: 'create, put, delete', writes: ['create', 'create', 'put', 'delete'] },
   cas: { summary: 'compare-and-set', writes: ['put', 'cas', 'cas'] },
   counters: { summary: 'increments by compare-and-set', writes: ['cas'], increments: true },
 } satisfies Record<string, KeyWorkload>;

@@ -4,7 +4,7 @@ import { compareVersion, type KeyVersion, type Version } from '../../../base/mod
 import { getKeysPerStep } from '../core/stabilizer/key-sweep.ts';
 import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
-import type { Message, SliceList, TreeHash } from '../message.ts';
+import type { Message, SliceList } from '../message.ts';
 import type { RecordStore } from '../replication/record-store.ts';
 import type { PurgeGuard } from '../replication/version-check.ts';
 import type { VersionClock } from '../replication/version-clock.ts';
@@ -14,8 +14,10 @@ import { TIMERS } from '../timer.ts';
 import { ComparisonRound } from './comparison-round.ts';
 import { FullMembership } from './full-membership.ts';
 import type { Handover } from './handover.ts';
-import { leafOfSlice, sliceOfLeaf } from './hash-tree.ts';
+import { leafOfSlice, sliceOfLeaf, type TreeHash } from './hash-tree.ts';
 import { PurgeFloors } from './purge-floors.ts';
+import type { PurgeHistory } from './purge-history.ts';
+import type { PurgeLedger } from './purge-ledger.ts';
 import { SharedTrees } from './shared-trees.ts';
 import { type ComparisonResult, TombstonePurge } from './tombstone-purge.ts';
 
@@ -23,6 +25,8 @@ import { type ComparisonResult, TombstonePurge } from './tombstone-purge.ts';
 const MAX_ENTRIES_PER_REPLY = 1024;
 /** The maximum number of records requested in one message. */
 const MAX_KEYS_PER_REQUEST = 256;
+/** The requests of comparisons count from 1. */
+const NO_ROUND = 0;
 
 /** The components of the node that anti-entropy depends on. */
 interface AntiEntropyParts {
@@ -31,6 +35,7 @@ interface AntiEntropyParts {
   readonly store: RecordStore;
   readonly clock: VersionClock;
   readonly stabilizer: Handover;
+  readonly purgeLedger: PurgeLedger;
   /** Returns the entries that have not been requested from any node recently, and marks them as requested. */
   readonly takeUnrequested: (entries: readonly KeyVersion[], now: Tick) => readonly KeyVersion[];
 }
@@ -64,6 +69,7 @@ export class AntiEntropy {
   /** Knows whether every node that might store an old value is present. */
   readonly #fullMembership: FullMembership;
   readonly #purgeFloors: PurgeFloors;
+  readonly #purgeLedger: PurgeLedger;
   readonly #tombstonePurge: TombstonePurge;
   /** The comparisons in progress, by peer. */
   readonly #comparisons = new Map<NodeId, ComparisonRound>();
@@ -89,7 +95,15 @@ export class AntiEntropy {
     this.#trees = new SharedTrees(self, view, store);
     this.#fullMembership = new FullMembership(view, log, settings.agreedRing);
     this.#purgeFloors = new PurgeFloors(self, settings, this.#fullMembership, log.state);
-    this.#tombstonePurge = new TombstonePurge(settings, store, this.#purgeFloors);
+    this.#purgeLedger = parts.purgeLedger;
+    this.#tombstonePurge = new TombstonePurge(settings, {
+      store,
+      floors: this.#purgeFloors,
+      ledger: parts.purgeLedger,
+      wall: clock.wall,
+      isSettled: () => this.#isSettled,
+      getResults: () => this.#resultsOfAllMembers(),
+    });
   }
 
   start(effects: Effects): void {
@@ -125,7 +139,21 @@ export class AntiEntropy {
   onEpochChanged(): void {
     this.#fullMembership.forgetRing();
     this.#purgeFloors.clear();
+    this.#purgeLedger.onEpochChanged();
     this.onRingChanged();
+  }
+
+  /** Sends the purge history to the joining nodes, in a comparison of nothing. Returns whether all have it. */
+  handOverPurges(effects: Effects): boolean {
+    const uninformed = this.#purgeLedger.listUninformed();
+    for (const node of uninformed)
+      effects.send(node, { kind: 'compare', round: NO_ROUND, ...this.#ownState, nodes: [] });
+    return uninformed.length === 0;
+  }
+
+  /** Called when `TIMERS.purge` fires. */
+  continuePurging(now: Tick, effects: Effects): void {
+    this.#tombstonePurge.continueSweep(now, effects);
   }
 
   /** Called when `TIMERS.buildTrees` fires. */
@@ -138,8 +166,7 @@ export class AntiEntropy {
   onTimer(now: Tick, effects: Effects): void {
     this.#retryComparisons(now, effects);
     this.#fullMembership.rememberRingIfComplete();
-    const getResults = () => (this.#isSettled ? this.#resultsOfAllMembers() : undefined);
-    if (!this.#clock.wall.isSuspect) this.#tombstonePurge.onTimer(getResults, now, effects);
+    this.#tombstonePurge.onTimer(now, effects);
     this.#compareWithNextPeer(now, effects);
     this.#scheduleTimer(effects);
   }
@@ -181,6 +208,7 @@ export class AntiEntropy {
   onCompare(from: NodeId, message: Extract<Message, { kind: 'compare' }>, now: Tick, effects: Effects): void {
     const { round: requestNumber, ring: ringFingerprint, counter, nodes: treeHashes } = message;
     this.#clock.observeCounter(counter);
+    this.#purgeLedger.onCompare(from, message.purges, this.#clock.readDate(now), effects);
     // The peer asks again, or gives up until its next turn.
     if (!this.#prepareToCompare(now, effects)) return;
     // Nodes with different views of the ring disagree on which keys they share, so they compare nothing.
@@ -189,7 +217,7 @@ export class AntiEntropy {
     const reply: Message = {
       kind: 'compared',
       round: requestNumber,
-      ...this.#ringAndCounter,
+      ...this.#ownState,
       settled: this.#isSettled,
       ...differences,
     };
@@ -238,6 +266,7 @@ export class AntiEntropy {
     effects: Effects,
   ): void {
     this.#clock.observeCounter(message.counter);
+    this.#purgeLedger.onCompared(from, message.purges, this.#clock.readDate(now), effects);
     const comparison = this.#comparisons.get(from);
     if (comparison === undefined || comparison.requestNumber !== message.round) return;
     if (message.ring !== this.#view.fingerprint || !this.#prepareToCompare(now, effects)) {
@@ -257,7 +286,12 @@ export class AntiEntropy {
     comparison.addReply([...differingNodes, ...message.omittedSlices]);
     if (!comparison.isFinished) return this.#sendComparison(comparison, now, effects);
     this.#comparisons.delete(from);
-    this.#resultsByPeer.set(from, { startedAt, isSettled: message.settled, differingSlices });
+    this.#resultsByPeer.set(from, {
+      startedAt,
+      isSettled: message.settled,
+      differingSlices,
+      history: message.purges,
+    });
   }
 
   /**
@@ -304,9 +338,10 @@ export class AntiEntropy {
     return true;
   }
 
-  /** Whether this node may purge: all nodes are present, and it has nothing to send or to recover. */
+  /** Whether this node may purge: all nodes are present, and it has nothing to send, to deliver or to recover. */
   get #isSettled(): boolean {
-    return this.#fullMembership.isComplete && this.#stabilizer.isIdle && this.#log.state.lostKeys.size === 0;
+    const { hints, lostKeys } = this.#log.state;
+    return this.#fullMembership.isComplete && this.#stabilizer.isIdle && hints.size + lostKeys.size === 0;
   }
 
   /** Returns the comparison results, or undefined if some member has none yet. */
@@ -316,9 +351,9 @@ export class AntiEntropy {
       : undefined;
   }
 
-  /** The ring fingerprint and version counter, which every `compare` and `compared` message carries. */
-  get #ringAndCounter(): { readonly ring: number; readonly counter: number } {
-    return { ring: this.#view.fingerprint, counter: this.#clock.counter };
+  /** What every `compare` and `compared` message carries. */
+  get #ownState(): { readonly ring: number; readonly counter: number; readonly purges: PurgeHistory } {
+    return { ring: this.#view.fingerprint, counter: this.#clock.counter, purges: this.#purgeLedger.history };
   }
 
   /** Requests records by sending an unsolicited `offered`, which the peer answers with `store`. */
@@ -338,8 +373,7 @@ export class AntiEntropy {
       .nextRequest(this.#requestCount, now)
       .map((treeNode) => tree.hashAt(treeNode));
     const { peer, requestNumber } = comparison;
-    const { ring, counter } = this.#ringAndCounter;
-    effects.send(peer, { kind: 'compare', round: requestNumber, ring, counter, nodes: treeHashes });
+    effects.send(peer, { kind: 'compare', round: requestNumber, ...this.#ownState, nodes: treeHashes });
   }
 
   /** Spaces the comparisons so that every member is compared once within the interval. */

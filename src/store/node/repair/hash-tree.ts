@@ -2,7 +2,6 @@ import { finishHash, mixHash } from '../../../base/lib/hash.ts';
 import type { Key } from '../../../base/model/ids.ts';
 import type { Version } from '../../../base/model/version.ts';
 import { keyHigh } from '../core/ring/position.ts';
-import type { TreeHash } from '../message.ts';
 
 /** The number of slices: buckets of the key space by key hash. Each slice is a leaf of the tree. */
 export const SLICES = 1024;
@@ -15,6 +14,13 @@ const FIRST_LEAF = 1 + FANOUT;
 /** The seeds of two independent 32-bit hashes, which together form a 64-bit hash. */
 const HIGH_SEED = 0x1f83d9ab;
 const LOW_SEED = 0x5be0cd19;
+
+/** One node of a hash tree: its breadth-first index, and the 64-bit hash of its subtree in two halves. */
+export interface TreeHash {
+  readonly treeNode: number;
+  readonly high: number;
+  readonly low: number;
+}
 
 /** Returns the slice of a key. Slices are contiguous ranges of the ring, so few nodes share each slice. */
 export function sliceOfKey(key: Key): number {

@@ -1,12 +1,22 @@
 import type { Key, NodeId } from '../../../base/model/ids.ts';
 import type { StoredRecord } from '../../../base/model/record.ts';
-import type { Tick } from '../../../base/model/time.ts';
+import { type Tick, ticks } from '../../../base/model/time.ts';
 import { compareVersion } from '../../../base/model/version.ts';
+import type { WallClock } from '../clock/wall-clock.ts';
+import { getKeysPerStep } from '../core/stabilizer/key-sweep.ts';
+import { encodePurgeEntry } from '../durability/purge-entry.ts';
+import type { TombstoneAges } from '../durability/tombstone-ages.ts';
 import type { Effects } from '../effect.ts';
+import { estimateBytes } from '../replication/memory-estimate.ts';
 import type { RecordStore } from '../replication/record-store.ts';
 import type { Settings } from '../settings.ts';
+import { TIMERS } from '../timer.ts';
 import { sliceOfKey } from './hash-tree.ts';
 import type { PurgeFloors } from './purge-floors.ts';
+import { intersectHistories, type PurgeHistory } from './purge-history.ts';
+import type { PurgeLedger } from './purge-ledger.ts';
+import { getExcessBytes, type PurgePermit, PurgeSweep } from './purge-sweep.ts';
+import { getDatingInterval, roundUpDate } from './tombstone-life.ts';
 
 /** The result of an anti-entropy comparison with one member. */
 export interface ComparisonResult {
@@ -15,133 +25,199 @@ export interface ComparisonResult {
   readonly isSettled: boolean;
   /** The slices (hash buckets of the key space) in which the two nodes had different records. */
   readonly differingSlices: ReadonlySet<number>;
+  /** What the member has logged of all purges. Undefined for a node of 0.14.0. */
+  readonly history: PurgeHistory | undefined;
+}
+
+interface PurgeParts {
+  readonly store: RecordStore;
+  readonly floors: PurgeFloors;
+  readonly ledger: PurgeLedger;
+  readonly wall: WallClock;
+  /** Whether all nodes are present, and this one has nothing to send or to recover. */
+  readonly isSettled: () => boolean;
+  /** Returns the last result for every other member, or undefined if some member has none. */
+  readonly getResults: () => ReadonlyMap<NodeId, ComparisonResult> | undefined;
 }
 
 /**
- * Garbage-collects tombstones for `AntiEntropy`. A tombstone is purged once it has outlived every hint that
- * could carry an older value, and later comparisons have shown that all other owners have it too.
+ * Garbage-collects tombstones for `AntiEntropy`. A tombstone is purged once its life has ended (`PurgeSweep`), and later
+ * comparisons have shown that all other owners have it too.
  */
 export class TombstonePurge {
   readonly #settings: Settings;
-  readonly #store: RecordStore;
-  readonly #floors: PurgeFloors;
-  /** When each tombstone was first seen since startup, oldest first. */
-  readonly #seenAt = new Map<Key, Tick>();
-  /** The same for locks, whose tombstones have a shorter life. */
+  readonly #parts: PurgeParts;
+  readonly #ages: TombstoneAges;
+  /** When each tombstone of a lock was first seen since startup, oldest first. Their life is too short for dates. */
   readonly #lockSeenAt = new Map<Key, Tick>();
-  /** Tombstones that get their timestamp at the next call to `onTimer`. */
-  readonly #newTombstones = new Set<Key>();
+  /** Tombstones of locks that get their timestamp at the next call to `onTimer`. */
+  readonly #newLocks = new Set<Key>();
+  #firstTimerAt: Tick | undefined;
+  /** The date that this process has logged last. */
+  #loggedDate = 0;
+  /** The memory that early purges are still to free. */
+  #debtBytes = 0;
+  /** Where the sweep goes on, if it needs more than one step. */
+  #rest: { tombstones: ReturnType<TombstoneAges['listOldestFirst']>; excessBytes: number } | undefined;
 
-  constructor(settings: Settings, store: RecordStore, floors: PurgeFloors) {
+  constructor(settings: Settings, parts: PurgeParts) {
+    const { store } = parts;
+    const { state } = store.log;
     this.#settings = settings;
-    this.#store = store;
-    this.#floors = floors;
-    for (const record of store.findRecords(({ value }) => value === null))
-      this.#newTombstones.add(record.key);
+    this.#parts = parts;
+    this.#ages = state.tombstoneAges;
+    const isLockTombstone = (record: StoredRecord): boolean =>
+      record.value === null && state.isLock(record.key);
+    for (const { key } of store.findRecords(isLockTombstone)) this.#newLocks.add(key);
     store.addListener(
-      (key, _, after) => this.#onRecordChanged(key, after),
+      (key, before, after) => {
+        // Any change of a key restarts its wait.
+        if (before?.value === null && !this.#lockSeenAt.delete(key)) this.#newLocks.delete(key);
+        if (after !== undefined && isLockTombstone(after)) this.#newLocks.add(key);
+      },
       () => {
-        this.#seenAt.clear();
         this.#lockSeenAt.clear();
-        this.#newTombstones.clear();
+        this.#newLocks.clear();
       },
     );
   }
 
-  /** Tracks the tombstones among the durable records. Any change of a key restarts its wait. */
-  #onRecordChanged(key: Key, record: StoredRecord | undefined): void {
-    // The size checks skip a hash lookup per write in the common case of no tombstones.
-    if (this.#seenAt.size > 0) this.#seenAt.delete(key);
-    if (this.#lockSeenAt.size > 0) this.#lockSeenAt.delete(key);
-    if (record?.value === null) this.#newTombstones.add(key);
-    else if (this.#newTombstones.size > 0) this.#newTombstones.delete(key);
-  }
-
-  /**
-   * Purges the tombstones that were at least `hintLifeTicks` old when the last comparisons with all members
-   * began, unless their slice differed.
-   * @param getResults returns the last result for every other member, or undefined if this node may not purge
-   */
-  onTimer(
-    getResults: () => ReadonlyMap<NodeId, ComparisonResult> | undefined,
-    now: Tick,
-    effects: Effects,
-  ): void {
-    for (const key of this.#newTombstones)
-      (this.#store.log.state.isLock(key) ? this.#lockSeenAt : this.#seenAt).set(key, now);
-    this.#newTombstones.clear();
-    const { hintLifeTicks, purgeCompares, antiEntropyIntervalTicks } = this.#settings;
+  /** Dates the new tombstones, and begins a sweep over the old ones. */
+  onTimer(now: Tick, effects: Effects): void {
+    const { store, wall } = this.#parts;
+    this.#firstTimerAt ??= now;
     // A `hintLifeTicks` of 0 turns purging off, along with hints.
-    if (hintLifeTicks === 0 || this.#seenAt.size + this.#lockSeenAt.size === 0) return;
-    const results = getResults();
-    // `purgeCompares` is off only to reproduce the bug of purging by age alone.
-    const comparedAt = purgeCompares ? findOldestComparisonTick(results, now) : now;
-    const tombstonesBySlice = new Map<number, StoredRecord[]>();
-    const lockIntervals = LOCK_LIFE_INTERVALS + LOCK_LIFE_CYCLES * (results?.size ?? 0);
-    const lockLifeTicks = Math.min(hintLifeTicks, lockIntervals * antiEntropyIntervalTicks);
-    const oldKeys = [
-      ...listSeenBy(this.#seenAt, comparedAt - hintLifeTicks),
-      ...listSeenBy(this.#lockSeenAt, comparedAt - lockLifeTicks),
-    ];
-    for (const key of oldKeys) {
-      const slice = sliceOfKey(key);
-      const record = this.#store.getDurable(key);
-      // Skip the key if a newer record is waiting to become durable, because purging would lose that write.
-      if (record === undefined || this.#store.getNewest(key) !== record) continue;
-      if (purgeCompares && differsOnAnyMember(slice, results)) continue;
-      if (!tombstonesBySlice.has(slice)) tombstonesBySlice.set(slice, []);
-      tombstonesBySlice.get(slice)?.push(record);
+    if (this.#settings.hintLifeTicks === 0 || wall.isSuspect) return;
+    for (const key of this.#newLocks) this.#lockSeenAt.set(key, now);
+    this.#newLocks.clear();
+    if (this.#lockSeenAt.size > 0) this.#purgeLocks(now, effects);
+    this.#debtBytes = this.#ages.isEmpty ? 0 : getExcessBytes(store.bytes, this.#debtBytes, this.#settings);
+    if (this.#ages.isEmpty) return;
+    if (wall.status === 'confirmed') this.#logDate(wall.readUnconfirmed(now), effects);
+    if (this.#rest !== undefined) return;
+    this.#rest = { tombstones: this.#ages.listOldestFirst(), excessBytes: this.#debtBytes };
+    this.continueSweep(now, effects);
+  }
+
+  #logDate(exactDate: number, effects: Effects): void {
+    const date = roundUpDate(exactDate, this.#settings);
+    // A short simulation ends within the first interval, and so is spared these entries.
+    if (date === this.#loggedDate || exactDate < getDatingInterval(this.#settings)) return;
+    if (!this.#ages.hasUndated && date >= this.#ages.lastDate) return;
+    this.#loggedDate = date;
+    this.#parts.store.log.append(encodePurgeEntry({ kind: 'tombstone-date', date }), effects);
+  }
+
+  /** Takes one step of the sweep. Called when `TIMERS.purge` fires. */
+  continueSweep(now: Tick, effects: Effects): void {
+    const { ledger, wall, isSettled } = this.#parts;
+    const rest = this.#rest;
+    this.#rest = undefined;
+    // Without this, an announcement would end watches although nothing can be purged.
+    if (rest === undefined || wall.isSuspect || (this.#settings.purgeCompares && !isSettled())) return;
+    const date = wall.readUnconfirmed(now);
+    const state = { date, history: ledger.history, excessBytes: rest.excessBytes };
+    const sweep = new PurgeSweep(this.#settings, state, this.#findPermit(now));
+    const purged: StoredRecord[] = [];
+    let keysLeft = getKeysPerStep(this.#settings);
+    for (; keysLeft > 0; keysLeft -= 1) {
+      const tombstone = rest.tombstones.next().value;
+      const life = tombstone && sweep.findEndedLife(tombstone.date);
+      if (tombstone === undefined || life === undefined) break;
+      const record = this.#getIdleRecord(tombstone.key);
+      if (record !== undefined && sweep.judge(record, sliceOfKey(record.key), tombstone.date, life))
+        purged.push(record);
     }
-    for (const [slice, records] of tombstonesBySlice) this.#purgeSlice(slice, records, effects);
+    ledger.add(sweep.announcement, date, effects);
+    this.#purge(purged, effects);
+    for (const record of purged) this.#debtBytes -= estimateBytes(record);
+    if (keysLeft > 0) return;
+    this.#rest = { ...rest, excessBytes: sweep.excessBytes };
+    effects.setTimer(TIMERS.purge, ticks(1));
   }
 
-  /** Removes the tombstones, and raises the slice's floor: the version up to which records are refused. */
-  #purgeSlice(slice: number, records: readonly StoredRecord[], effects: Effects): void {
-    const floor = records
-      .map(({ version }) => version)
-      .reduce((a, b) => (compareVersion(a, b) < 0 ? b : a), this.#floors.getFloor(slice) ?? LOWEST_VERSION);
-    this.#floors.raise(slice, floor);
-    for (const { key, version } of records) effects.note({ kind: 'tombstone-purged', key, version });
-    const keys = records.map(({ key }) => key);
-    this.#store.purge({ kind: 'purge', slice, floor, keys }, effects);
+  /** A date from before this process says nothing about the writes that were in flight meanwhile. */
+  #findPermit(now: Tick): PurgePermit | undefined {
+    const { ledger, wall } = this.#parts;
+    const comparisons = this.#summarizeComparisons(now);
+    if (comparisons === undefined) return undefined;
+    const { startedAt, results, differs } = comparisons;
+    const settlingTicks = this.#getSettlingTicks(results.length);
+    if (startedAt - (this.#firstTimerAt ?? now) < settlingTicks) return undefined;
+    const histories = results.flatMap(({ history }) => history ?? []);
+    return {
+      comparedAt: wall.readUnconfirmed(startedAt),
+      settlingTicks,
+      confirmed: histories.reduce(intersectHistories, ledger.history),
+      areAllUpgraded: histories.length === results.length,
+      differs,
+    };
+  }
+
+  #purgeLocks(now: Tick, effects: Effects): void {
+    const comparisons = this.#summarizeComparisons(now);
+    if (comparisons === undefined) return;
+    const latest = comparisons.startedAt - this.#getSettlingTicks(comparisons.results.length);
+    const purged: StoredRecord[] = [];
+    for (const [key, seenAt] of this.#lockSeenAt) {
+      if (seenAt > latest) break;
+      const record = this.#getIdleRecord(key);
+      if (record !== undefined && !comparisons.differs(sliceOfKey(key))) purged.push(record);
+    }
+    this.#purge(purged, effects);
+  }
+
+  /** Returns undefined unless this node and all members are settled. A node that is alone has compared just now. */
+  #summarizeComparisons(now: Tick): Comparisons | undefined {
+    // `purgeCompares` is off only to reproduce the bug of purging by age alone.
+    if (!this.#settings.purgeCompares) return { startedAt: now, results: [], differs: () => false };
+    const resultsByMember = this.#parts.isSettled() ? this.#parts.getResults() : undefined;
+    const results = [...(resultsByMember?.values() ?? [])];
+    if (resultsByMember === undefined || results.some(({ isSettled }) => !isSettled)) return undefined;
+    const differingSlices = new Set(results.flatMap((result) => [...result.differingSlices]));
+    const startedAt = Math.min(now, ...results.map((result) => result.startedAt)) as Tick;
+    return { startedAt, results, differs: (slice) => differingSlices.has(slice) };
+  }
+
+  /** Returns the time after which the writes that began before a tombstone are decided. */
+  #getSettlingTicks(peerCount: number): number {
+    const { hintLifeTicks, antiEntropyIntervalTicks } = this.#settings;
+    return Math.min(
+      hintLifeTicks,
+      (SETTLING_INTERVALS + SETTLING_CYCLES * peerCount) * antiEntropyIntervalTicks,
+    );
+  }
+
+  /** Returns undefined if a newer record is waiting to become durable, because purging would lose that write. */
+  #getIdleRecord(key: Key): StoredRecord | undefined {
+    const record = this.#parts.store.getDurable(key);
+    return this.#parts.store.getNewest(key) === record ? record : undefined;
+  }
+
+  /** Removes the tombstones, and raises the floors of their slices: the versions up to which records are refused. */
+  #purge(tombstones: readonly StoredRecord[], effects: Effects): void {
+    const { store, floors } = this.#parts;
+    for (const [slice, records] of Map.groupBy(tombstones, ({ key }) => sliceOfKey(key))) {
+      const floor = records
+        .map(({ version }) => version)
+        .reduce((a, b) => (compareVersion(a, b) < 0 ? b : a), floors.getFloor(slice) ?? LOWEST_VERSION);
+      floors.raise(slice, floor);
+      for (const { key, version } of records) effects.note({ kind: 'tombstone-purged', key, version });
+      store.purge({ kind: 'purge', slice, floor, keys: records.map(({ key }) => key) }, effects);
+    }
   }
 }
 
-/**
- * Locks have no hints, and their watches do not rely on tombstones. So these need only outlive a cycle of
- * anti-entropy and the longest operation, which on real nodes is ten of its intervals. Both have a margin.
- */
-const LOCK_LIFE_CYCLES = 2;
-const LOCK_LIFE_INTERVALS = 12;
-
-/** @param seenAt ordered by age, oldest first */
-function* listSeenBy(seenAt: ReadonlyMap<Key, Tick>, latest: number): Iterable<Key> {
-  for (const [key, tick] of seenAt) {
-    if (tick > latest) return;
-    yield key;
-  }
+/** The last comparisons with all other members. */
+interface Comparisons extends Pick<PurgePermit, 'differs'> {
+  /** When the oldest began. */
+  readonly startedAt: Tick;
+  readonly results: readonly ComparisonResult[];
 }
 
-/** Earlier than every tick, so that no tombstone is old enough to purge. */
-const NEVER_COMPARED = -1;
+/** A cycle of anti-entropy and the longest operation, which on real nodes is ten of its intervals. Both have a margin. */
+const SETTLING_CYCLES = 2;
+const SETTLING_INTERVALS = 12;
+
 /** Sorts below the version of every record. */
 const LOWEST_VERSION = { counter: -1, writer: 0 as NodeId, incarnation: 0 };
-
-/** Returns when the oldest comparison began, or `NEVER_COMPARED` unless all were settled. Alone: `now`. */
-function findOldestComparisonTick(
-  results: ReadonlyMap<NodeId, ComparisonResult> | undefined,
-  now: Tick,
-): number {
-  if (results === undefined) return NEVER_COMPARED;
-  let oldest: number = now;
-  for (const { startedAt, isSettled } of results.values())
-    oldest = Math.min(oldest, isSettled ? startedAt : NEVER_COMPARED);
-  return oldest;
-}
-
-function differsOnAnyMember(
-  slice: number,
-  results: ReadonlyMap<NodeId, ComparisonResult> | undefined,
-): boolean {
-  return [...(results?.values() ?? [])].some(({ differingSlices }) => differingSlices.has(slice));
-}

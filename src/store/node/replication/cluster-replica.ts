@@ -12,6 +12,7 @@ import type { Effects } from '../effect.ts';
 import type { Message } from '../message.ts';
 import type { Settings } from '../settings.ts';
 import { FLOOR_KEY } from './ballot-floor.ts';
+import { hasMarks } from './lineage.ts';
 import type { RecordStore } from './record-store.ts';
 import type { KnownVersions, PurgeGuard } from './version-check.ts';
 import { checkVersion, findKnownVersions, highestKnownVersion } from './version-check.ts';
@@ -74,7 +75,7 @@ export class ClusterReplica extends Replica {
     return fullReply;
   }
 
-  /** @returns the records that a promise has blocked. Only a consensus round can repair them. */
+  /** @returns the records that a promise or the mark of a retry has blocked. Only a consensus round can repair them. */
   override onStore(from: NodeId, message: CoreMessageOf<'store'>, effects: Effects): readonly StoredRecord[] {
     const { request, records } = message;
     const blocked = records.filter((record) => this.#isBlocked(record, request !== undefined));
@@ -87,9 +88,14 @@ export class ClusterReplica extends Replica {
         effects,
       );
     } else if (first !== undefined) {
-      const promised = must(this.#getPromisedBallot(first.key), 'promise of', first.key);
+      const { key } = first;
+      const promised = must(
+        this.#getPromisedBallot(key) ?? this.store.getNewest(key)?.version,
+        'ballot of',
+        key,
+      );
       this.store.log.sendWhenDurable(
-        { to: from, message: { kind: 'stored', request, promised }, keys: [first.key] },
+        { to: from, message: { kind: 'stored', request, promised }, keys: [key] },
         effects,
       );
     } else if (!records.some((record) => this.#wasDeleted(record))) super.onStore(from, message, effects);
@@ -137,11 +143,13 @@ export class ClusterReplica extends Replica {
 
   /**
    * The acknowledgement of a read repair confirms its version, so promises always apply. A background repair only
-   * needs to check them if it would replace an older record.
+   * needs to check them if it would replace an older record. A plain record must not erase the marks of retries.
    */
   #isBlocked(record: StoredRecord, isReadRepair: boolean): boolean {
-    const isRuledOut = checkVersion(record.version, this.#findKnown(record)) === 'blocked-by-promise';
-    return isRuledOut && (isReadRepair || this.lacks(record));
+    const known = this.#findKnown(record);
+    const check = checkVersion(record.version, known);
+    if (check === 'storable') return record.lineage === undefined && hasMarks(known.storedRecord);
+    return check === 'blocked-by-promise' && (isReadRepair || this.lacks(record));
   }
 
   /** The read repair of a value that was deleted and purged here gets no reply, so as not to help the read return it. */

@@ -20,9 +20,9 @@ const MAX_POLLED_KEYS = 16;
 const MAX_UNREAD_CHARACTERS = 2 * FULL_REPLY_CHARACTERS;
 /**
  * How often an idle watch delivers its position. An old position becomes unusable once the members have
- * purged their tombstones, after `hintLifeTicks`.
+ * purged their tombstones, at the earliest after `minTombstoneTicks`.
  */
-const CHECKPOINT_INTERVAL_TICKS = 600_000;
+const CHECKPOINT_INTERVAL_TICKS = 60_000;
 const NO_CHANGES_YET: ChangeCursor = { incarnation: 0, upTo: 0 };
 
 /**

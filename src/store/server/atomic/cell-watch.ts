@@ -53,13 +53,10 @@ export function prepareCellWatch(
     ...(singleName !== undefined && { isSingleKey: true as const }),
   };
   const ring = requireRingForWatch(watchers);
-  const position = parseWatchStart(after, ring, Date.now());
-  // The tombstone of a lock may be purged by now, so its watch goes on with the current state.
+  // The tombstone of a lock may be purged by now, so its watch goes on with the current state, from a position of any age.
   const resumedLock = after === undefined || after === 'now' ? undefined : lock;
-  const request = {
-    selection,
-    ...(resumedLock === undefined ? position : parseWatchStart(undefined, ring, Date.now())),
-  };
+  const position = parseWatchStart(after, resumedLock === undefined ? ring : { ...ring, maxLagMs: Infinity });
+  const request = { selection, ...(resumedLock === undefined && position) };
   return (client) => {
     const translate = createTranslator(atomics, space, ring.clusterId, resumedLock);
     const connection = { destroyed: false };

@@ -32,7 +32,7 @@ export function handleWatch(
     typeof lastEventId === 'string' && lastEventId !== '' ? lastEventId : parameters.watchPosition;
   const selection = parseSelection(parameters);
   const ring = requireRingForWatch(watchers);
-  const watchRequest = { selection, ...parseWatchStart(start, ring, Date.now()) };
+  const watchRequest = { selection, ...parseWatchStart(start, ring) };
   if (!startEventStream(response)) return;
   const watcher = watchers.open(watchRequest, {
     send: (events) =>

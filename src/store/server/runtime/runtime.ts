@@ -25,6 +25,13 @@ import { LIMITS } from '../limits.ts';
 import { type Clock, readSystemOffset } from './clock.ts';
 import { Timers } from './timers.ts';
 
+export interface WatchClock {
+  /** The cluster's date. */
+  readonly date: number;
+  /** How far a watch may now be behind without missing a deletion. */
+  readonly maxLagMs: number;
+}
+
 /** The core's report on a finished operation, with its version and the replicas that acknowledged it. */
 export type DecisionNote = Extract<Note, { readonly kind: 'operation-decided' }>;
 
@@ -204,6 +211,13 @@ export class Runtime implements Effects {
     this.#watches.set(watch, notify);
     this.#step({ kind: 'watched', now: this.#now, watch, ...options });
     return watch;
+  }
+
+  readWatchClock(): WatchClock | undefined {
+    const { core } = this;
+    if (core === undefined) return undefined;
+    const date = core.wallClock.readUnconfirmed(this.#now);
+    return { date, maxLagMs: core.getMaxWatchLag(date) };
   }
 
   /** Flow control: lets the watch deliver `count` more events. */

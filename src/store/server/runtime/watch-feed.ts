@@ -5,7 +5,7 @@ import type { RequestId } from '../../../base/model/ids.ts';
 import type { WatchEvent, WatchPosition } from '../../../base/model/watch-event.ts';
 import { ReportedVersions } from '../../node/watch/watch-progress.ts';
 import type { LagMeter } from './lag-meter.ts';
-import type { Runtime } from './runtime.ts';
+import type { Runtime, WatchClock } from './runtime.ts';
 
 /**
  * Limit on buffered events, which bounds the memory that a slow subscriber can use. It is also the feed's
@@ -30,7 +30,7 @@ export interface WatchRequest extends Pick<WatchOptions, 'selection' | 'after' |
 export interface Reached {
   readonly kind: 'reached';
   readonly position: WatchPosition;
-  /** All changes before this Unix time have been reported. For a watch that lags, it is long before the event. */
+  /** All changes before this date of the cluster have been reported. For a watch that lags, it is long before the event. */
   readonly completeAt: number;
 }
 
@@ -41,6 +41,7 @@ export interface SharedFeedState {
   /** Feeds that have caught up, keyed by selection and position. */
   readonly settledFeeds: Map<string, WatchFeed>;
   readonly lagMeter: LagMeter;
+  readonly readClock: () => WatchClock;
 }
 
 /** The part of the runtime that a feed uses. */
@@ -95,7 +96,7 @@ export class WatchFeed {
 
   constructor(
     runtime: WatchingRuntime,
-    { completeAt = Date.now(), ...request }: WatchRequest,
+    { completeAt = Infinity, ...request }: WatchRequest,
     shared: SharedFeedState,
     credit = MAX_UNREAD_EVENTS,
   ) {
@@ -103,13 +104,13 @@ export class WatchFeed {
     this.#runtime = runtime;
     this.#request = request;
     this.#shared = shared;
-    this.#completeAt = this.#openedAt - Math.max(0, Date.now() - completeAt);
+    this.#completeAt = this.#openedAt - Math.max(0, shared.readClock().date - completeAt);
     this.#watchId = runtime.watch({ ...request, credit }, (event) => this.#receive(event));
   }
 
   /** Whether the feed is so far behind that it may have missed a deletion. It then stays so. */
   get isExpired(): boolean {
-    return performance.now() - this.#completeAt > this.#shared.lagMeter.maxLagMs;
+    return performance.now() - this.#completeAt > this.#shared.readClock().maxLagMs;
   }
 
   /** Adds a subscriber, which receives the buffered events and all later ones. */
@@ -153,7 +154,7 @@ export class WatchFeed {
   #reach(position: WatchPosition): Reached {
     this.#completeAt = Math.max(this.#completeAt, this.#openedAt, this.#shared.lagMeter.findTime(position));
     const lagMs = Math.ceil(performance.now() - this.#completeAt);
-    return { kind: 'reached', position, completeAt: Date.now() - lagMs };
+    return { kind: 'reached', position, completeAt: this.#shared.readClock().date - lagMs };
   }
 
   /** Whether the event must be passed on. Remembers its version, in order to recognize a repetition. */

@@ -1,7 +1,7 @@
 import { must } from '../../../base/lib/assert.ts';
 import { Problem } from '../rest/problem.ts';
 import { LagMeter } from './lag-meter.ts';
-import type { Runtime } from './runtime.ts';
+import type { Runtime, WatchClock } from './runtime.ts';
 import {
   type FeedEvent,
   type Reached,
@@ -37,18 +37,16 @@ export function createTooOldProblem(): Problem {
 }
 
 /** The ring that a watch belongs to, used to validate resume positions. */
-export interface WatchedRing {
+export interface WatchedRing extends WatchClock {
   /** Clusters that were founded separately have different IDs, even if they share a name. */
   readonly clusterId: string;
   readonly members: readonly number[];
-  /** How long deletions are remembered. An older position could miss some. */
-  readonly maxLagMs: number;
 }
 
 /**
  * All open watches on this node. A watch streams the changes of a key or prefix to a client. Watches end when
  * the node is not ready, since their clients would take its silence to mean that nothing changes. A watch also ends
- * when it lags by more than tombstones live.
+ * when an owner has purged a tombstone that it may not have seen.
  */
 export class WatchRegistry {
   readonly #getRuntime: () => Runtime | undefined;
@@ -64,9 +62,11 @@ export class WatchRegistry {
     getRuntime: () => Runtime | undefined,
     getUnreadyReason: () => string | undefined,
     onReplyError: (error: unknown) => void,
-    tombstoneLifeMs: number,
+    shortestLifeMs: number,
   ) {
-    this.#shared = { settledFeeds: new Map(), lagMeter: new LagMeter(tombstoneLifeMs) };
+    // The watches of a node that has stopped serving are about to be closed.
+    const readClock = (): WatchClock => getRuntime()?.readWatchClock() ?? { date: 0, maxLagMs: Infinity };
+    this.#shared = { settledFeeds: new Map(), lagMeter: new LagMeter(shortestLifeMs), readClock };
     this.#onReplyError = onReplyError;
     this.#getRuntime = getRuntime;
     this.getUnreadyReason = getUnreadyReason;
@@ -81,7 +81,7 @@ export class WatchRegistry {
     const core = this.#getRuntime()?.core;
     const clusterId = core?.epoch?.cluster;
     if (core === undefined || clusterId === undefined) return undefined;
-    return { clusterId, members: [...core.members()], maxLagMs: this.#shared.lagMeter.maxLagMs };
+    return { clusterId, members: [...core.members()], ...this.#shared.readClock() };
   }
 
   /** Opens a watch. The caller must first check that `ring` is defined. */

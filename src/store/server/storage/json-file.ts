@@ -6,6 +6,7 @@ import type { StoredRecord } from '../../../base/model/record.ts';
 import { fromStoredRequest, type StoredRingRequest } from '../../format/ring.ts';
 import type { NodeIncarnation } from '../../node/core/incarnation.ts';
 import { DurableState } from '../../node/durability/durable-state.ts';
+import { decodePurgeEntry, encodePurgeEntry } from '../../node/durability/purge-entry.ts';
 import type { LogEntry } from '../../node/log-entry.ts';
 import { shareIfReserved } from '../codec/reserved-key.ts';
 import { getErrorMessage } from '../error-details.ts';
@@ -41,6 +42,8 @@ interface DataFile {
   readonly keys: Readonly<Record<string, JsonRecord>>;
   /** The state other than records, such as members and ring epochs, as log entries. */
   readonly rest: readonly JsonEntry[];
+  /** The deleted keys by the date at which they were deleted here, oldest first. 0.14.0 does not write this. */
+  readonly deleted?: readonly { readonly date: number; readonly keys: readonly string[] }[];
 }
 
 /**
@@ -83,13 +86,14 @@ export class JsonFileEngine implements Engine {
     const keys: [string, JsonRecord][] = [];
     for (const entry of this.#state.toSnapshot()) {
       if (entry.kind === 'put') keys.push([entry.record.key, toJsonRecord(entry.record)]);
-      else rest.push(toJsonEntry(entry));
+      else if (decodePurgeEntry(entry)?.kind !== 'tombstone-date') rest.push(toJsonEntry(entry));
     }
     const file: DataFile = {
       format: FORMAT_VERSION,
       nextIndex: this.#nextIndex,
       keys: Object.fromEntries(keys),
       rest,
+      deleted: this.#state.tombstoneAges.freezeDated().batches,
     };
     // An indent of one space keeps the file readable and small.
     return `${JSON.stringify(file, undefined, 1)}\n`;
@@ -108,9 +112,7 @@ export class JsonFileEngine implements Engine {
     if (file.format !== FORMAT_VERSION) throw createFormatError(this.#path, file.format, FORMAT_VERSION);
     if (!Number.isSafeInteger(file.nextIndex) || !Array.isArray(file.rest) || typeof file.keys !== 'object')
       throw createUnreadableError('nextIndex, keys or rest is missing');
-    const puts = Object.entries(file.keys).map(
-      ([keyText, jsonRecord]): LogEntry => ({ kind: 'put', record: fromJsonRecord(keyText, jsonRecord) }),
-    );
+    const puts = listRecordEntries(file);
     const rest = file.rest
       .map(fromJsonEntry)
       .map((entry) => (entry.kind === 'promise' ? { ...entry, key: shareIfReserved(entry.key) } : entry));
@@ -119,6 +121,21 @@ export class JsonFileEngine implements Engine {
     const tail = counterIndex === -1 ? [] : rest.splice(counterIndex);
     return { nextIndex: file.nextIndex, entries: [...rest, ...puts, ...tail] };
   }
+}
+
+/** As in a snapshot, each date follows its tombstones, and the other records come last. */
+function listRecordEntries({ keys, deleted = [] }: DataFile): readonly LogEntry[] {
+  const records = new Map(Object.entries(keys));
+  const take = (keyText: string): readonly LogEntry[] => {
+    const jsonRecord = records.get(keyText);
+    records.delete(keyText);
+    return jsonRecord === undefined ? [] : [{ kind: 'put', record: fromJsonRecord(keyText, jsonRecord) }];
+  };
+  const dated = deleted.flatMap(({ date, keys }) => [
+    ...keys.flatMap(take),
+    encodePurgeEntry({ kind: 'tombstone-date', date }),
+  ]);
+  return [...dated, ...[...records.keys()].flatMap(take)];
 }
 
 function toJsonEntry(entry: LogEntry): JsonEntry {

@@ -1,6 +1,7 @@
 import test from 'ava';
 import { key, nodeId } from '../../../../src/base/model/ids.ts';
 import { tick } from '../../../../src/base/model/time.ts';
+import { encodePurgeEntry } from '../../../../src/store/node/durability/purge-entry.ts';
 import type { LogEntry } from '../../../../src/store/node/log-entry.ts';
 import { applyLog } from './apply-log.ts';
 
@@ -49,4 +50,26 @@ test('a snapshot that is read after later entries holds no old value, and leads 
     ['v5', 'v3'],
   );
   t.deepEqual(applyLog([...entries, ...later]).toEntries(), state.toEntries());
+});
+
+const remove = (name: string, counter = 1): LogEntry => ({
+  kind: 'put',
+  record: { key: key(name), version: { counter, writer: nodeId(9), incarnation: 1 }, value: null },
+});
+const date = (at: number) => encodePurgeEntry({ kind: 'tombstone-date', date: at });
+const listAges = (entries: readonly LogEntry[]) =>
+  [...applyLog(entries).tombstoneAges.listOldestFirst()].map((one) => `${one.key} ${one.date}`);
+
+test('a tombstone that changes while a snapshot is read does not get its old date', (t) => {
+  const state = applyLog([remove('plum'), remove('pear'), date(10), remove('fig')]);
+  const snapshot = state.toSnapshot();
+  const later = [remove('plum', 2), date(20)];
+  for (const entry of later) state.apply(entry);
+  t.deepEqual(listAges([...snapshot, ...later]), ['pear 10', 'fig 20', 'plum 20']);
+  t.is(state.entryCount, state.toEntries().length);
+});
+
+test('after the clock was set back, no tombstone has a date in the future', (t) => {
+  const entries = [remove('plum'), date(10), remove('pear'), date(900), date(30)];
+  t.deepEqual(listAges(entries), ['plum 10', 'pear 30']);
 });

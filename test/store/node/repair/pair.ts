@@ -1,7 +1,8 @@
 import { must } from '../../../../src/base/lib/assert.ts';
 import { openStream } from '../../../../src/base/lib/random.ts';
 import { type Key, key, type NodeId, nodeId } from '../../../../src/base/model/ids.ts';
-import { tick } from '../../../../src/base/model/time.ts';
+import { type Tick, tick } from '../../../../src/base/model/time.ts';
+import { downgradeMessage } from '../../../../src/store/format/message.ts';
 import { getKeysPerStep } from '../../../../src/store/node/core/stabilizer/key-sweep.ts';
 import { createTimerId, type Timer } from '../../../../src/store/node/core/timer.ts';
 import type { Input } from '../../../../src/store/node/input.ts';
@@ -10,6 +11,7 @@ import type { Message } from '../../../../src/store/node/message.ts';
 import { Node } from '../../../../src/store/node/node.ts';
 import { DRILL } from '../../../../src/store/node/profiles.ts';
 import type { Settings } from '../../../../src/store/node/settings.ts';
+import { TIMERS } from '../../../../src/store/node/timer.ts';
 import { RecordedEffects } from '../recorded-effects.ts';
 
 const STABILIZE = createTimerId('stabilize');
@@ -30,6 +32,7 @@ export class Pair {
   readonly nodes: readonly Node[];
   /** All messages about records since the last round, in order. */
   messages: Message[] = [];
+  maxPurgesPerStep = 0;
   #now = 10;
 
   constructor(logs: readonly [readonly LogEntry[], readonly LogEntry[]], settings: Partial<Settings> = {}) {
@@ -59,6 +62,9 @@ export class Pair {
 
   /** Whether the two nodes are partitioned. */
   isPartitioned = false;
+
+  /** Whether the messages have the form of 0.14.0, so that each node takes the other for one of that release. */
+  hasOldNode = false;
 
   /**
    * Delivers a message from the other node.
@@ -94,6 +100,10 @@ export class Pair {
     this.#elapse(by, createTimerId('relearn'));
   }
 
+  get now(): Tick {
+    return tick(this.#now);
+  }
+
   pass(ticks: number): void {
     this.#now += ticks;
   }
@@ -106,16 +116,23 @@ export class Pair {
   #step(number: number, input: Input): void {
     const effects = new RecordedEffects();
     this.node(number).step(input, effects);
-    for (const effect of effects.take()) {
+    const taken = effects.take();
+    const purges = taken.filter(
+      (effect) => effect.kind === 'note' && effect.note.kind === 'tombstone-purged',
+    );
+    this.maxPurgesPerStep = Math.max(this.maxPurgesPerStep, purges.length);
+    for (const effect of taken) {
       if (effect.kind === 'send') this.#deliver(nodeId(number), effect.to, effect.message);
       if (effect.kind === 'set-timer' && effect.timer === BUILD_TREES) this.#elapse(number, BUILD_TREES);
+      if (effect.kind === 'set-timer' && effect.timer === TIMERS.purge) this.#elapse(number, TIMERS.purge);
       if (effect.kind === 'append')
         this.#step(number, { kind: 'appended', now: tick(this.#now), index: effect.index });
     }
   }
 
-  #deliver(from: NodeId, to: NodeId, message: Message): void {
-    if (this.isPartitioned) return;
+  #deliver(from: NodeId, to: NodeId, sent: Message): void {
+    const message = this.hasOldNode ? downgradeMessage(sent) : sent;
+    if (this.isPartitioned || message === undefined) return;
     if (message.kind !== 'join' && message.kind !== 'joined' && message.kind !== 'gossip')
       this.messages.push(message);
     if (to <= 2) this.#step(to, { kind: 'received', now: tick(this.#now), from, message });

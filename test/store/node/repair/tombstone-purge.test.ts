@@ -9,6 +9,8 @@ import { RecordedEffects } from '../recorded-effects.ts';
 import { Pair } from './pair.ts';
 
 const LIFE = 400;
+/** The date of a tombstone is rounded up by less than this. */
+const DATING = 7;
 const SETTINGS = { hintLifeTicks: ticks(LIFE) };
 const PLUM = key('plum');
 /** A key in the same slice as PLUM. */
@@ -23,7 +25,7 @@ const TOMBSTONE = put(record(5, null));
 
 /** Both nodes compare their records once before and once after the tombstones are old enough. */
 function live(pair: Pair): void {
-  for (const pause of [1, LIFE + 1, 1, 1]) {
+  for (const pause of [1, LIFE + DATING, 1, 1]) {
     pair.pass(pause);
     pair.round(1);
     pair.round(2);
@@ -128,13 +130,13 @@ test('the first replica deletes an expired value, but not a later write', (t) =>
 
 test('a tombstone is not purged while a newer write is not durable yet', (t) => {
   const pair = new Pair([[TOMBSTONE], [TOMBSTONE]], SETTINGS);
-  for (const pause of [1, LIFE + 1]) {
+  for (const pause of [1, LIFE + DATING]) {
     pair.pass(pause);
     pair.round(1);
     pair.round(2);
   }
   const node = pair.node(1);
-  const now = tick(10 + LIFE + 3);
+  const now = tick(pair.now + 1);
   const effects = new RecordedEffects();
   const written = {
     kind: 'replicate',

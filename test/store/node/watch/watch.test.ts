@@ -249,16 +249,16 @@ test('a replica reports durable changes to every waiting watch, once', (t) => {
   t.deepEqual(answers(node.syncDisk()), [], 'who asks no more is forgotten');
 });
 
-test('a watch without changes reports its position every ten minutes, so that it does not expire', (t) => {
-  const node = createIntroducer(4, { ...CLASSIC, watchIntervalTicks: ticks(60_000) });
+test('a watch without changes reports its position every minute, so that it does not expire', (t) => {
+  const node = createIntroducer(4, { ...CLASSIC, watchIntervalTicks: ticks(6_000) });
   node.watch({ watch: WATCH, selection, credit: 1 });
   for (const member of [2, 3, 4]) node.receive(member, NO_CHANGES);
-  const minutes = Array.from({ length: 25 }, (_, nth) => nth + 1).filter(() =>
+  const intervals = Array.from({ length: 25 }, (_, nth) => nth + 1).filter(() =>
     node
       .elapse(createTimerId('operation', WATCH))
       .some((effect) => effect.kind === 'deliver' && effect.event.kind === 'reached'),
   );
-  t.deepEqual(minutes, [10, 20]);
+  t.deepEqual(intervals, [10, 20]);
 });
 
 const countPositions = (effects: readonly Effect[]): number =>

@@ -3,23 +3,30 @@ import test from 'ava';
 import { nodeId, requestId } from '../../../../src/base/model/ids.ts';
 import { Client } from '../../../../src/store/client/client.ts';
 import { LagMeter } from '../../../../src/store/server/runtime/lag-meter.ts';
+import { temporaryFolder } from '../../../cli/application.ts';
+import { send } from '../clients.ts';
 import { openLoneServer } from '../lone-server.ts';
 import { until } from '../running.ts';
 
-const TOMBSTONE_LIFE_MS = 3_000;
+const TOMBSTONE_LIFE_MS = 2_000;
 
 test.serial(
-  'a watch that lags for longer than tombstones live ends with 410, and another goes on',
+  'a watch that lags behind a purge ends with 410, also after a restart, and another goes on',
   async (t) => {
-    const drill = JSON.stringify({ settings: { hintLifeTicks: TOMBSTONE_LIFE_MS } });
-    const { address, node } = await openLoneServer(t, { drill });
+    const drill = JSON.stringify({
+      settings: { hintLifeTicks: TOMBSTONE_LIFE_MS, antiEntropyIntervalTicks: 50 },
+    });
+    const settings = { drill, maxClockSkewSeconds: 0, data: temporaryFolder(t) };
+    const { address, node, close } = await openLoneServer(t, settings);
     const client = new Client({ nodes: [address], timeoutMs: 60_000 });
     t.teardown(() => client.close());
     // More than the buffers of a connection hold.
     for (let index = 0; index < 24; index += 1) await client.put(`large/${index}`, 'x'.repeat(1e6));
     let value = 0;
     await client.put('small', value);
-    const [quick, slow] = [client.watch({ key: 'small' }), client.watch({ prefix: 'large/' })];
+    const positions: string[] = [];
+    const onReached = (position: string) => void positions.push(position);
+    const [quick, slow] = [client.watch({ key: 'small' }, { onReached }), client.watch({ prefix: 'large/' })];
     await quick.next();
     await slow.next();
     const writeAndRead = async (): Promise<void> => {
@@ -27,12 +34,20 @@ test.serial(
       await client.put('small', value);
       while ((await quick.next()).value?.value !== value);
     };
+    await client.delete('large/23');
     await until('the end of a watch', async () => {
       await writeAndRead();
       return node.watchers.count < 2 || undefined;
     });
     await t.throwsAsync(Array.fromAsync(slow), { name: 'WatchRefusedError', message: /may be forgotten/ });
     await t.notThrowsAsync(writeAndRead());
+
+    await close();
+    const restarted = await openLoneServer(t, settings);
+    await until('readiness', async () => restarted.node.unreadyReason === undefined || undefined);
+    const resume = async (position = '') =>
+      (await send('HEAD', `http://${restarted.address}/watch?key=small&after=${position}`)).status;
+    t.deepEqual([await resume(positions[0]), await resume(positions.at(-1))], [410, 200]);
   },
 );
 

@@ -47,7 +47,11 @@ const changed = (counter: number): WatchEvent => ({
 
 /** Clients that write down what they get; each may be made to read nothing. */
 function openClients(runtime: FakeRuntime, count: number) {
-  const shared = { settledFeeds: new Map<string, WatchFeed>(), lagMeter: new LagMeter(Infinity) };
+  const shared = {
+    settledFeeds: new Map<string, WatchFeed>(),
+    lagMeter: new LagMeter(Infinity),
+    readClock: () => ({ date: 0, maxLagMs: Infinity }),
+  };
   return Array.from({ length: count }, () => {
     const client = { values: [] as string[], canRead: true };
     const watcher = new Watcher(new WatchFeed(runtime, { selection: { prefix: '' } }, shared), {
