@@ -28,7 +28,6 @@ export class AdvertisedAddressCheck {
   #failureCount = 0;
   #timer: NodeJS.Timeout | undefined;
 
-  /** @param httpClient should send no token, since the address may be a stranger's */
   constructor(node: AdvertisingNode, httpClient: HttpClient, log: Log) {
     this.#node = node;
     this.#httpClient = httpClient;

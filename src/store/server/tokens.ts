@@ -42,9 +42,14 @@ export class Tokens {
     return this.#current;
   }
 
-  /** The token that this process shows to other nodes. */
+  /** The token that this process proves when it connects to a node. */
   get own(): string | undefined {
     return this.#current.full[0];
+  }
+
+  /** Whether `token` still grants full access. */
+  isValid(token: string): boolean {
+    return this.#current.full.includes(token);
   }
 
   /** Only tokens from files can. */

@@ -9,13 +9,15 @@ import { freePorts, Running, until } from './running.ts';
 /** Up to four nodes without a controller, which a test starts one by one. Each has a port and a data folder, by its index. */
 export async function openManualCluster(
   t: ExecutionContext,
-  { operationTimeoutMs = 5_000, hasTls = false } = {},
+  { operationTimeoutMs = 5_000, hasTls = false, token = '' } = {},
 ) {
   const folder = temporaryFolder(t);
   const tls = hasTls ? writeCertificate(temporaryFolder(t)) : undefined;
   const tlsFlags = tls ? ['--tls-cert', tls.cert, '--tls-key', tls.key, '--tls-ca', tls.cert] : [];
   const ca = tls && readFileSync(tls.cert);
   const agent = ca && createSecureAgent(ca);
+  const accessFlags = [...tlsFlags, ...(token ? ['--token', token] : [])];
+  const authorization = token ? { authorization: `Bearer ${token}` } : {};
   const port = await freePorts(4);
   const address = (index: number) => `127.0.0.1:${port + index}`;
   const data = (index: number) => join(folder, `n${index}`);
@@ -28,7 +30,7 @@ export async function openManualCluster(
       '--operation-timeout-ms',
       String(operationTimeoutMs),
     ];
-    const node = new Running(['serve', ...flags, ...tlsFlags, ...moreFlags], {}, program);
+    const node = new Running(['serve', ...flags, ...accessFlags, ...moreFlags], {}, program);
     t.teardown(() => node.stop('SIGKILL'));
     await node.says('listening');
     return node;
@@ -40,7 +42,14 @@ export async function openManualCluster(
     path: string,
     body?: string,
     headers?: Record<string, string>,
-  ) => send(method, `${hasTls ? 'https' : 'http'}://${address(index)}${path}`, body, headers, agent);
+  ) =>
+    send(
+      method,
+      `${hasTls ? 'https' : 'http'}://${address(index)}${path}`,
+      body,
+      { ...authorization, ...headers },
+      agent,
+    );
   const get = (index: number, path: string) => sendTo(index, 'GET', path);
   const put = (index: number, key: string, value = '1') =>
     sendTo(index, 'PUT', `/kv/${key}?timeout_ms=9000`, `{"value":${value}}`);
@@ -50,5 +59,5 @@ export async function openManualCluster(
       return pending === null && members?.length === count ? true : undefined;
     });
   const wipe = (index: number) => rmSync(data(index), { recursive: true });
-  return { address, data, serve, serveProgram, ca, tlsFlags, sendTo, get, put, waitForOwners, wipe };
+  return { address, data, serve, serveProgram, ca, accessFlags, sendTo, get, put, waitForOwners, wipe };
 }

@@ -1,12 +1,19 @@
 import { isIP } from 'node:net';
 import { checkServerIdentity } from 'node:tls';
-import { Client, credentials, Metadata, type MethodDefinition } from '@grpc/grpc-js';
+import {
+  Client,
+  type ClientDuplexStream,
+  credentials,
+  type Metadata,
+  type MethodDefinition,
+} from '@grpc/grpc-js';
 import { splitAddress } from '../address.ts';
 import type { Tls } from '../tls.ts';
 import type { Tokens } from '../tokens.ts';
+import { type Admission, admitListener, type DialOutcome } from './admission.ts';
 import type { Frame, Hello } from './frame.ts';
-import { Pipe } from './pipe.ts';
-import { PeerStream, type StreamListener } from './stream.ts';
+import { derivePipeSecrets, Pipe } from './pipe.ts';
+import { formatCloseReason, PeerStream, type StreamListener } from './stream.ts';
 
 const MIN_RETRY_DELAY_MS = 50;
 const MAX_RETRY_DELAY_MS = 3_000;
@@ -35,16 +42,26 @@ export const CHANNEL_OPTIONS = {
   'grpc.enable_http_proxy': process.env['grpc_proxy'] ? 1 : 0,
 };
 
+export interface DialFailure {
+  readonly reason: string;
+  /** Set if a node runs at the address that accepts no proof, but may dial this node. */
+  readonly mayDialBack?: boolean;
+}
+
 export interface DialerOptions {
   readonly talkMethod: MethodDefinition<Frame, Frame>;
   /** Returns the certificates for the next connection, or undefined if TLS is off. */
   readonly tls: () => Tls | undefined;
   readonly tokens: Tokens;
+  /** Maps the address of a peer to the address to connect to. */
+  readonly route: (address: string) => string;
   readonly listener: StreamListener;
-  /** Called with each new stream, before anything has been sent on it. */
-  readonly onOpened: (stream: PeerStream, authorization: string | undefined) => void;
+  /** Called with each new stream, once the peer is admitted. */
+  readonly onOpened: (stream: PeerStream, admission: Admission) => void;
+  /** Called when a node has answered through a relay, with the address that it advertises. */
+  readonly onRelayed: (advertised: string) => void;
   /** Called when a connection ends before the handshake completes. */
-  readonly onRefused: (reason: string) => void;
+  readonly onRefused: (failure: DialFailure) => void;
 }
 
 /**
@@ -53,16 +70,18 @@ export interface DialerOptions {
  * 2015), so that nodes that disconnect together do not all reconnect at the same moment.
  */
 export class Dialer {
-  readonly address: string;
+  readonly #address: string;
   readonly #options: DialerOptions;
   #failureCount = 0;
   #timer: NodeJS.Timeout | undefined;
   #stream: PeerStream | undefined;
+  /** Set until the peer is admitted. */
+  #pendingCall: ClientDuplexStream<Frame, Frame> | undefined;
   #client: Client | undefined;
   #isStopped = false;
 
   constructor(address: string, options: DialerOptions) {
-    this.address = address;
+    this.#address = address;
     this.#options = options;
     this.#connect();
   }
@@ -70,56 +89,79 @@ export class Dialer {
   stop(): void {
     this.#isStopped = true;
     clearTimeout(this.#timer);
+    this.#pendingCall?.cancel();
     this.#stream?.end();
     this.#client?.close();
   }
 
   #connect(): void {
-    const { talkMethod, tls, tokens, listener, onOpened } = this.#options;
-    const client = createClient(this.address, tls());
+    const { talkMethod, tls, tokens, route } = this.#options;
+    const client = createClient(route(this.#address), tls());
+    this.#client = client;
     const { path, requestSerialize, responseDeserialize } = talkMethod;
-    const metadata = new Metadata();
-    const authorization = tokens.own === undefined ? undefined : `Bearer ${tokens.own}`;
-    if (authorization !== undefined) metadata.set('authorization', authorization);
-    const call = client.makeBidiStreamRequest(path, requestSerialize, responseDeserialize, metadata);
-    const onHello: StreamListener['onHello'] = (stream, hello) => this.#handleHello(stream, hello);
+    const openCall = (metadata: Metadata) => {
+      this.#pendingCall = client.makeBidiStreamRequest(path, requestSerialize, responseDeserialize, metadata);
+      return this.#pendingCall;
+    };
+    admitListener(openCall, this.#address, tokens, (call, outcome) => {
+      this.#pendingCall = undefined;
+      if (this.#isStopped) return;
+      if (outcome.kind === 'admitted') return this.#openStream(client, call, outcome.admission);
+      call.cancel();
+      client.close();
+      this.#report(outcome);
+      this.#scheduleRetry();
+    });
+  }
+
+  #openStream(client: Client, call: ClientDuplexStream<Frame, Frame>, admission: Admission): void {
+    const { listener, onOpened } = this.#options;
+    const onHello: StreamListener['onHello'] = (stream, hello) => this.#handleHello(stream, hello, admission);
     const onClosed: StreamListener['onClosed'] = (stream, reason) => {
       client.close();
       this.#handleClosed(stream, reason);
     };
-    this.#client = client;
     this.#stream = new PeerStream(call, {
       isOutbound: true,
       abortCall: () => call.cancel(),
       listener: { ...listener, onHello, onClosed },
     });
-    onOpened(this.#stream, authorization);
+    onOpened(this.#stream, admission);
   }
 
   /**
    * Lets the listener judge the peer, and returns the reason if it refuses. Otherwise opens the pipe, a
-   * faster plain socket for messages, if the peer has offered a secret for one.
+   * faster plain socket for messages, if there are secrets for one.
    */
-  #handleHello(stream: PeerStream, hello: Hello): string | undefined {
-    const { listener, tls } = this.#options;
+  #handleHello(stream: PeerStream, hello: Hello, { session }: Admission): string | undefined {
+    const { listener, tls, route } = this.#options;
     const refusalReason = listener.onHello(stream, hello);
     if (refusalReason !== undefined) return refusalReason;
-    const { pipeSecret } = hello;
-    if (pipeSecret)
-      stream.attachPipe(Pipe.open(this.address, pipeSecret, tls(), (frame) => stream.receiveMessages(frame)));
+    const secrets = session ? derivePipeSecrets(session) : hello.pipeSecret && { dialer: hello.pipeSecret };
+    if (secrets)
+      stream.attachPipe(
+        Pipe.open(route(this.#address), secrets, tls(), (frame) => stream.receiveMessages(frame)),
+      );
     return undefined;
   }
 
   #handleClosed(stream: PeerStream, reason: string | undefined): void {
-    const { listener, tls, onRefused } = this.#options;
-    listener.onClosed(stream, reason);
+    this.#options.listener.onClosed(stream, reason);
     const hadHandshake = stream.isAccepted || (stream.receivedHello !== undefined && reason === undefined);
     if (hadHandshake) this.#failureCount = 0;
-    if (!this.#isStopped && !hadHandshake) {
-      const isCertificateRefused = tls() !== undefined && NO_PEER_API.test(reason ?? '');
-      onRefused(isCertificateRefused ? CERTIFICATE_REFUSED : (reason ?? 'it hung up'));
-    }
+    if (!this.#isStopped && !hadHandshake) this.#report({ kind: 'refused', reason: reason ?? 'it hung up' });
     this.#scheduleRetry();
+  }
+
+  #report(outcome: Exclude<DialOutcome, { kind: 'admitted' }>): void {
+    const { tls, onRelayed, onRefused } = this.#options;
+    if (outcome.kind === 'relayed') return onRelayed(outcome.advertised);
+    const reason = outcome.kind === 'failed' ? formatCloseReason(outcome.error) : outcome.reason;
+    const isCertificateRefused = tls() !== undefined && NO_PEER_API.test(reason);
+    onRefused({
+      reason: isCertificateRefused ? CERTIFICATE_REFUSED : reason,
+      mayDialBack: outcome.kind === 'older-release',
+    });
   }
 
   #scheduleRetry(): void {

@@ -1,7 +1,7 @@
-import { connect, isIP, type Socket } from 'node:net';
-import { connect as connectTls } from 'node:tls';
-import { splitAddress } from '../address.ts';
+import type { Socket } from 'node:net';
+import { openSocket } from '../open-socket.ts';
 import type { Tls } from '../tls.ts';
+import { isEqualSecret, type ProofSession } from '../token-proof.ts';
 
 /**
  * Length of the secret, which is a pipe's first frame. Because of the length prefix, this number is also the
@@ -11,7 +11,7 @@ export const SECRET_BYTES = 16;
 /** Each frame starts with its payload length as a little-endian uint32. */
 export const LENGTH_PREFIX_BYTES = 4;
 const MAX_FRAME_BYTES = 512 * 1024 * 1024;
-/** An incoming pipe is closed if it stays silent this long before sending its secret. */
+/** A pipe is closed if the other side stays silent this long before sending its secret. */
 const SECRET_TIMEOUT_MS = 5_000;
 /**
  * After working this long on its frames, a pipe lets the event loop turn. Node would otherwise read up to 2 MB at
@@ -19,12 +19,24 @@ const SECRET_TIMEOUT_MS = 5_000;
  */
 const MAX_BUSY_MS = 20;
 
+/** The first payloads of a pipe, by which each side shows that it is the peer of the stream. */
+export interface PipeSecrets {
+  readonly dialer: Buffer;
+  /** Only on a stream that began with proofs of the token. */
+  readonly listener?: Buffer;
+}
+
+export function derivePipeSecrets(session: ProofSession): PipeSecrets {
+  const derive = (side: string): Buffer => session.derive(`pipe ${side}`).subarray(0, SECRET_BYTES);
+  return { dialer: derive('dialer'), listener: derive('listener') };
+}
+
 /**
  * A plain TCP or TLS connection (not an OS pipe) that carries the messages of a gRPC peer stream. Sending on
  * it is much cheaper than gRPC, and is not limited by the 64 KiB HTTP/2 window.
  *
- * A frame is a length prefix and a payload. The first payload is a secret that was handed out on the gRPC
- * stream. `Mesh.acceptPipe` checks it, and then calls `markAuthenticated`.
+ * A frame is a length prefix and a payload. It begins with `PipeSecrets`, and carries no message before those have
+ * been checked, by `open` and by `Mesh.acceptPipe`.
  */
 export class Pipe {
   readonly #socket: Socket;
@@ -34,6 +46,7 @@ export class Pipe {
   #bufferedBytes = 0;
   /** How many bytes must be buffered before parsing can continue. */
   #neededBytes = LENGTH_PREFIX_BYTES;
+  #isAuthenticated = false;
   /** Kept small until the peer has authenticated, so that strangers cannot make this node buffer much. */
   #maxFrameBytes = LENGTH_PREFIX_BYTES + SECRET_BYTES;
   /** Time spent on frames since the last break. */
@@ -57,25 +70,33 @@ export class Pipe {
   /** Connects to the peer that offered the pipe. */
   static open(
     address: string,
-    secret: Buffer,
+    { dialer, listener }: PipeSecrets,
     tls: Tls | undefined,
     onPayload: (payload: Buffer) => void,
   ): Pipe {
-    const socket = openSocket(address, tls);
-    const pipe = new Pipe(socket, onPayload);
-    pipe.markAuthenticated();
-    pipe.send(Buffer.concat([Buffer.alloc(LENGTH_PREFIX_BYTES), secret]));
+    const pipe: Pipe = new Pipe(openSocket(address, tls), (payload) => {
+      if (pipe.#isAuthenticated) onPayload(payload);
+      else if (listener !== undefined && isEqualSecret(payload, listener)) pipe.markAuthenticated();
+      else pipe.destroy();
+    });
+    if (listener === undefined) pipe.markAuthenticated();
+    pipe.sendSecret(dialer);
     return pipe;
+  }
+
+  sendSecret(secret: Buffer): void {
+    this.send(Buffer.concat([Buffer.alloc(LENGTH_PREFIX_BYTES), secret]));
   }
 
   /** Lifts the frame size limit and the timeout, which protect against strangers. */
   markAuthenticated(): void {
+    this.#isAuthenticated = true;
     this.#maxFrameBytes = MAX_FRAME_BYTES;
     this.#socket.setTimeout(0);
   }
 
   get isOpen(): boolean {
-    return this.#socket.readyState === 'open';
+    return this.#isAuthenticated && this.#socket.readyState === 'open';
   }
 
   get backlogBytes(): number {
@@ -122,13 +143,4 @@ export class Pipe {
     this.#chunks = unread.length === 0 ? [] : [unread];
     this.#bufferedBytes = unread.length;
   }
-}
-
-function openSocket(address: string, tls: Tls | undefined): Socket {
-  const { host, port } = splitAddress(address);
-  if (tls === undefined) return connect({ host, port, noDelay: true });
-  // SNI allows only host names (RFC 6066, §3). The certificate is verified against the host either way.
-  const isHostName = isIP(host) === 0;
-  const serverName = isHostName ? { servername: host } : {};
-  return connectTls({ host, port, ...tls, ...serverName }).setNoDelay();
 }

@@ -1,7 +1,7 @@
-import type { ServerInterceptingCall, ServerInterceptor } from '@grpc/grpc-js';
+import type { ServerDuplexStream, ServerInterceptingCall, ServerInterceptor } from '@grpc/grpc-js';
 
-/** The private fields of grpc-js's `BaseServerInterceptingCall` that limit a message. */
-interface LimitedCall {
+/** grpc-js's `BaseServerInterceptingCall`, with its private fields that limit a message. */
+interface LimitedCall extends ServerInterceptingCall {
   /** Checked while a message is decompressed. */
   maxReceiveMessageSize: number;
   /** Checked against the length prefix, before anything is buffered. */
@@ -9,17 +9,27 @@ interface LimitedCall {
 }
 
 /**
- * Refuses requests above `maxBytes` with RESOURCE_EXHAUSTED, except those of the method at `peerPath`. grpc-js
- * has only one limit for a whole server, and a public hook would get the message after all of it was buffered.
- * So this must be the server's first interceptor, which gets the underlying call.
+ * Refuses requests above `maxBytes` with RESOURCE_EXHAUSTED. grpc-js has only one limit for a whole server, and a
+ * public hook would get the message after all of it was buffered. So this must be the server's first interceptor,
+ * which gets the underlying call.
  */
-export function limitClientRequests(maxBytes: number, peerPath: string): ServerInterceptor {
-  return ({ path }, call) => {
-    const limitedCall = call as ServerInterceptingCall & LimitedCall;
-    if (path !== peerPath) {
-      limitedCall.maxReceiveMessageSize = maxBytes;
-      limitedCall.decoder.maxReadMessageLength = maxBytes;
-    }
-    return limitedCall;
-  };
+export function limitRequests(maxBytes: number): ServerInterceptor {
+  return (_, call) => setRequestLimit(call, maxBytes);
+}
+
+export function setRequestLimit(
+  underlyingCall: Parameters<ServerInterceptor>[1],
+  maxBytes: number,
+): ServerInterceptingCall {
+  const limitedCall = underlyingCall as LimitedCall;
+  limitedCall.maxReceiveMessageSize = maxBytes;
+  limitedCall.decoder.maxReadMessageLength = maxBytes;
+  return limitedCall;
+}
+
+/** Returns the call behind a handler's stream, which is a private field. No interceptor may have wrapped it. */
+export function getUnderlyingCall<Request, Response>(
+  stream: ServerDuplexStream<Request, Response>,
+): ServerInterceptingCall {
+  return Reflect.get(stream, 'call');
 }
