@@ -9,6 +9,7 @@ export const ADVICE_TEXTS = {
   wrongName: 'use an address that their certificates name, or reissue the certificates for this one',
   wrongUsage: 'reissue their certificates with the extended key usage serverAuth',
   expired: 'renew their certificates or the CA, or correct the clock of this machine',
+  otherCluster: 'correct the address, or restart this client if the cluster was replaced on purpose',
 } as const;
 
 export type Advice = keyof typeof ADVICE_TEXTS;
@@ -93,7 +94,7 @@ export function isUnansweredWrite(error: unknown): boolean {
   return error instanceof UnansweredError && error.isWrite;
 }
 
-/** Whether waiting can help, which it cannot if the TLS settings do not match. */
+/** Whether waiting can help, which it cannot if the TLS settings or the cluster do not match. */
 export function mayEndByItself({ advice }: UnreachableError): boolean {
   return advice === undefined || advice === 'noNode';
 }
@@ -103,6 +104,15 @@ export class OptionsError extends Error {
   override readonly name = 'OptionsError';
 }
 
+/** Why a connection to a configured address is refused. It becomes the cause of an `UnreachableError`. */
+export class OtherClusterError extends Error {
+  override readonly name = 'OtherClusterError';
+
+  constructor(address: string) {
+    super(`${address} belongs to another cluster than the one that this client met first`);
+  }
+}
+
 /** Matches certificate error codes, such as `CERT_HAS_EXPIRED` and `UNABLE_TO_VERIFY_LEAF_SIGNATURE`. */
 const CERTIFICATE_CODE = /CERT|_SIGNATURE$|^INVALID_PURPOSE$/;
 /** A plain HTTP server has answered the TLS handshake. The code depends on the version of OpenSSL. */
@@ -110,8 +120,9 @@ const NO_TLS_CODE = /^ERR_SSL_(WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG)$/;
 /** The server has closed the connection, which is how a TLS port reacts to plain HTTP. */
 const CLOSED_CODE = /^(UND_ERR_SOCKET|ECONNRESET|EPIPE)$/;
 
-/** Whether mismatched TLS settings can explain this error, which makes it worth more than a later one. */
-export function mayBeTlsMismatch(error: unknown): boolean {
+/** Whether mismatched TLS settings or another cluster can explain this error, which makes it worth more than a later one. */
+export function mayBeMismatch(error: unknown): boolean {
+  if (error instanceof OtherClusterError) return true;
   return [CERTIFICATE_CODE, NO_TLS_CODE, CLOSED_CODE].some((pattern) => pattern.test(getCode(error)));
 }
 
@@ -124,6 +135,8 @@ export function createUnreachableError(
   cause: unknown,
   mayNeedTls: boolean,
 ): UnreachableError {
+  if (cause instanceof OtherClusterError)
+    return new UnreachableError(cause.message, { cause, advice: 'otherCluster' });
   const createError = (problem: string, advice?: Advice) =>
     new UnreachableError(`${addresses.join(', ')} ${problem}`, { cause, advice });
   const { name = '', message = '' } = cause instanceof Error ? cause : {};

@@ -1,6 +1,6 @@
 import type { Answer } from './answer.ts';
 import type { Attempt, AttemptResult, Connections } from './connections.ts';
-import { createUnansweredError, createUnreachableError, mayBeTlsMismatch } from './errors.ts';
+import { createUnansweredError, createUnreachableError, mayBeMismatch } from './errors.ts';
 import { backOff, findFailure, maxBackoffMs, RETRY_RULES, type RequestKind, tellsOutcome } from './retry.ts';
 import type { RingMap } from './ring-map.ts';
 import { PROBE_AFTER_MS, SilenceDetector } from './silence-detector.ts';
@@ -126,10 +126,10 @@ export class RetryingSender {
   }
 }
 
-/** Whether a failure replaces the best one so far. On a tie it does, unless that suggests a TLS mismatch. */
+/** Whether a failure replaces the best one so far. On a tie it does, unless that suggests a mismatch. */
 function outranks(rank: number, best: RankedFailure): boolean {
   if (rank !== best.rank) return rank > best.rank;
-  return best.result.kind === 'answered' || !mayBeTlsMismatch(best.result.error);
+  return best.result.kind === 'answered' || !mayBeMismatch(best.result.error);
 }
 
 function isTooLateToRetry(deadline: number, attempt: number): boolean {

@@ -23,7 +23,7 @@ test.serial('an unresponsive node is tried last until the other nodes have detec
   let now = 0;
   const clock = mock.method(performance, 'now', () => now);
   try {
-    const ring = new RingMap([FIRST], fetchMap, () => {});
+    const ring = new RingMap({ nodes: [FIRST] }, fetchMap, () => true);
     /** Asks twice, since an outdated map is used while a new one is fetched. */
     const getOrder = async () => {
       await ring.addressesFor('k', 1_000);
@@ -53,7 +53,7 @@ test.serial('the empty layout of a joining node does not replace the known nodes
       kind: 'answered',
       answer: { status: 200, body: address === joining ? empty : full },
     }) as AttemptResult;
-  const ring = new RingMap([FIRST], fetchMap, () => {});
+  const ring = new RingMap({ nodes: [FIRST] }, fetchMap, () => true);
   await ring.refresh();
   joining = FIRST;
   // The nodes are asked in turn.
@@ -63,3 +63,27 @@ test.serial('the empty layout of a joining node does not replace the known nodes
     t.deepEqual(ring.addresses(), [FIRST, SECOND]);
   }
 });
+
+test.serial(
+  'a client with a token uses a discovered owner only while a recent layout shows it up',
+  async (t) => {
+    const owners = { cluster_id: 'c', hash_seed: 1, addresses: [FIRST, SECOND], tokens: [0], owners: [1] };
+    let [away, now] = [[] as number[], 0];
+    const asked: string[] = [];
+    const fetchMap = async (address: string) => {
+      asked.push(address);
+      await new Promise(setImmediate);
+      return { kind: 'answered', answer: { status: 200, body: { ...owners, away } } } as AttemptResult;
+    };
+    const clock = mock.method(performance, 'now', () => now);
+    t.teardown(() => clock.mock.restore());
+    const ring = new RingMap({ nodes: [FIRST], token: 'secret' }, fetchMap, () => true);
+    for (const _ of [1, 2]) {
+      [away, now] = [[], now + 60_000];
+      t.deepEqual(await ring.addressesFor('k', 60_000), [SECOND, FIRST]);
+      [away, now] = [[1], now + 60_000];
+      t.deepEqual(await ring.addressesFor('k', 60_000), [FIRST]);
+    }
+    t.deepEqual(asked, [FIRST, FIRST, FIRST, FIRST]);
+  },
+);
