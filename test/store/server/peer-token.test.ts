@@ -104,9 +104,16 @@ for (const hasTls of [false, true])
       }
       t.false(getTraffic().includes(RECORD));
 
+      const pipeSends = mock.method(Pipe.prototype, 'send');
+      t.teardown(() => pipeSends.mock.restore());
       const { node } = await openLoneServer(t, { ...files, token, replicas: 2, join: [member.address] });
       await waitFor('the record', () => node.getState().records.size > 0);
       t.like(await put(token, node.address), { status: 200 });
+      await waitFor('messages from both ends of a pipe', () => {
+        const senders = pipeSends.mock.calls.map((call) => call.this);
+        // The first frame of each end is its secret.
+        return new Set(senders.filter((pipe, index) => senders.indexOf(pipe) < index)).size >= 2;
+      });
       const traffic = getTraffic();
       for (const text of [RECORD, KNOCK_HEADER, 'Orrery-Proof']) t.true(traffic.includes(text), text);
       for (const text of Object.values(TOKENS)) t.false(traffic.includes(text), text);
