@@ -12,15 +12,15 @@ export const CACHE_MUTANTS: readonly Mutant[] = [
   {
     name: 'lease-ends-early',
     file: 'src/store/node/cache/copy-directory.ts',
-    find: 'return (now + leaseTicks + leaseMarginTicks) as Tick;',
-    replace: 'return (now + Math.floor(leaseTicks / 2) + 0 * leaseMarginTicks) as Tick;',
+    find: 'return (now + getLeaseWaitTicks(this.#settings)) as Tick;',
+    replace: 'return (now + Math.floor(getLeaseWaitTicks(this.#settings) / 2.25)) as Tick;',
     breaks: 'a replica considers a lease expired while its holder still uses it',
   },
   {
     name: 'lease-forgotten-at-restart',
-    file: 'src/store/node/cache/copy-directory.ts',
-    find: "options.settings.cacheCoherence === 'lease' && options.incarnation > 1",
-    replace: "options.settings.cacheCoherence === 'lease' && options.incarnation < 1",
+    file: 'src/store/node/cache/earlier-leases.ts',
+    find: 'incarnation > 1',
+    replace: 'incarnation < 1',
     breaks: 'a restarted replica replies about keys that may still be leased',
   },
   {
@@ -33,8 +33,8 @@ export const CACHE_MUTANTS: readonly Mutant[] = [
   {
     name: 'any-lender-will-do',
     file: 'src/store/node/cache/cache-query.ts',
-    find: 'message.willNotify && this.#notifyPoll.addReply(from, records, absentKeys).length > 0',
-    replace: 'message.willNotify',
+    find: 'willNotify && this.#notifyPoll.addReply(from, records, absentKeys).length > 0',
+    replace: 'willNotify',
     breaks: 'a copy is cached although only one replica has granted a lease',
   },
   {
@@ -75,8 +75,8 @@ export const CACHE_MUTANTS: readonly Mutant[] = [
   {
     name: 'handed-over-before-it-is-back',
     file: 'src/store/node/node.ts',
-    find: 'return caching?.directory.mayHaveLeases(this.#now) !== true;',
-    replace: 'return caching?.directory.mayHaveLeases(this.#now) !== true || caching !== undefined;',
+    find: 'caching?.directory.mayHaveLeases(this.#now) !== true;',
+    replace: 'caching?.directory.mayHaveLeases(this.#now) !== true || caching !== undefined;',
     breaks: 'replicas hand a range over while their leases are still valid',
   },
   {
@@ -86,5 +86,45 @@ export const CACHE_MUTANTS: readonly Mutant[] = [
     replace: 'return key === undefined ? version && { key, version, value: null } : undefined;',
     breaks:
       'a replica forgets that it has seen an evicted write, so the old value of another replica returns',
+  },
+];
+
+/** Bugs that show only if the leases of nodes, or of a node's incarnations, have different lengths. */
+export const UNEQUAL_LEASE_MUTANTS: readonly Mutant[] = [
+  {
+    name: 'holder-uses-own-lease',
+    file: 'src/store/node/cache/cache.ts',
+    find: 'Math.min(leaseTicks, grantedTicks)',
+    replace: 'Math.max(leaseTicks, 0 * grantedTicks)',
+    breaks: 'a copy is used for the length of its own node, whatever the replicas have granted',
+  },
+  {
+    name: 'longest-grant-counts',
+    file: 'src/store/node/cache/cache-query.ts',
+    find: 'leaseTicks < this.grantedTicks',
+    replace: '(leaseTicks > this.grantedTicks || this.grantedTicks === Infinity)',
+    breaks: 'a copy is used until the longest of its grants ends',
+  },
+  {
+    name: 'restart-waits-own-lease',
+    file: 'src/store/node/cache/earlier-leases.ts',
+    find: 'Math.max(loggedTicks, this.#waitTicks)',
+    replace: 'Math.max(0 * loggedTicks, this.#waitTicks)',
+    breaks:
+      'a replica that restarts with a shorter lease does not wait for the longer ones that it has granted',
+  },
+  {
+    name: 'lease-wait-lowered-early',
+    file: 'src/store/node/cache/earlier-leases.ts',
+    find: 'this.coversNewLeases && this.mayBeActive(now)',
+    replace: 'this.coversNewLeases && !this.mayBeActive(now)',
+    breaks: 'after two quick restarts, a replica has forgotten the longer leases from before the first',
+  },
+  {
+    name: 'lease-margin-fixed',
+    file: 'src/store/node/profiles.ts',
+    find: 'scaleLeaseMargin(profile, settings.leaseTicks)',
+    replace: 'scaleLeaseMargin(profile, profile.leaseTicks)',
+    breaks: 'a long lease has the margin of a short one, which clocks outrun',
   },
 ];

@@ -175,6 +175,7 @@ function isMessageRelevant(message: SingleMessage, node: NodeId, focus: Focus): 
     // A cache's query to a replica, and the reply. Both carry the ID of the client's request, unless they prefetch.
     case 'borrow':
     case 'lent':
+    case 'leased':
       return focus.requests.has(message.queryNumber);
     // A read repair, or a transfer in the background.
     case 'store':

@@ -127,7 +127,7 @@ export const NODE_SETTINGS = {
   cacheTtlMs: {
     type: integerType(1, 600_000),
     defaultValue: 2_000,
-    help: 'lifetime of a cached value without a lease',
+    help: 'lifetime of a cached value; a lease is at most 40 % of the operation timeout',
   },
   capacity: {
     type: CAPACITY_TYPE,

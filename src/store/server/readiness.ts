@@ -1,5 +1,6 @@
 import { performance } from 'node:perf_hooks';
 import type { NodeId } from '../../base/model/ids.ts';
+import type { Tick } from '../../base/model/time.ts';
 import type { Node } from '../node/node.ts';
 import { DetailedProblem } from './rest/problem.ts';
 import type { Runtime } from './runtime/runtime.ts';
@@ -93,6 +94,11 @@ function lacksNodes({ core, mesh, replicationFactor = 1 }: ServingNode, expected
   const nodeCount = mesh.connected().length + 1;
   // A node that joins does not know for how many the founder waits.
   return (core.isForming && nodeCount < expectedNodes) || (!core.isOwner && nodeCount < replicationFactor);
+}
+
+export function findLeaseDelay({ core, now }: { core: Node | undefined; now: Tick }): string | undefined {
+  if (core?.awaitsEarlierLeases(now) !== true) return undefined;
+  return 'it is waiting until the cache leases that it granted before its restart have ended';
 }
 
 /** Returns why the node's clock keeps it from serving, if it does. */

@@ -10,7 +10,7 @@ import { listStatedSettings } from './design.ts';
 
 /** A group of settings that is used only under a condition. */
 interface Dependency {
-  readonly names: readonly Exclude<keyof Settings, 'cellPrefix'>[];
+  readonly names: readonly (Exclude<keyof Settings, 'cellPrefix'> | 'shortestLeaseTicks')[];
   readonly isMet: (settings: Settings) => boolean;
   /** Follows the words "has no effect". */
   readonly remedy: string;
@@ -93,7 +93,7 @@ export const DEPENDENCIES: readonly Dependency[] = [
     remedy: 'without a cache; it needs a cacheCoherence other than off',
   },
   {
-    names: ['leaseTicks', 'leaseMarginTicks'],
+    names: ['leaseTicks', 'shortestLeaseTicks', 'leaseMarginTicks'],
     isMet: ({ cacheCoherence }) => cacheCoherence === 'lease',
     remedy: 'without leases; it needs cacheCoherence: lease',
   },
@@ -114,7 +114,7 @@ export function listIdleSettings(scenario: Scenario): readonly string[] {
         );
         const unstated = resolveSettings({ profile: scenario.profile, settings: others });
         // Only `readQuorum` and `writeQuorum` have no default of their own.
-        if (value === (unstated[name] ?? unstated.quorum)) return [];
+        if (name !== 'shortestLeaseTicks' && value === (unstated[name] ?? unstated.quorum)) return [];
         const text = typeof value === 'boolean' ? { true: 'on', false: 'off' }[`${value}`] : value;
         return `${name}: ${text} has no effect ${remedy}`;
       }),

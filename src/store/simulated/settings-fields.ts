@@ -8,6 +8,7 @@ import type { Settings } from '../node/settings.ts';
 
 declare module '../../sim/scenario/scenario.ts' {
   interface SettingsOverrides extends Partial<Omit<Settings, 'cellPrefix'>> {
+    readonly shortestLeaseTicks?: number;
     readonly bootLikeServer?: boolean;
   }
 }
@@ -219,9 +220,13 @@ const FIELDS = {
   cacheBytes: count(1, TEBIBYTE, 'maximum size of the cached keys and values, in bytes'),
   cacheTtlTicks: ticks(1, 'how long a cache entry is valid without a lease'),
   leaseTicks: ticks(1, 'how long a cache entry is valid with a lease'),
+  shortestLeaseTicks: ticks(
+    1,
+    'makes leases unequal: at each boot, a node draws this length or leaseTicks, with a margin in proportion',
+  ),
   leaseMarginTicks: ticks(
     0,
-    'additional time that a replica waits for a lease to end, to allow for clock drift',
+    'additional time that a replica waits for a lease to end, to allow for clock drift; by default it grows with leaseTicks',
   ),
   capacityEntries: count(
     0,
@@ -245,7 +250,10 @@ const FIELDS = {
   intentsOnReads: onOff('a transaction also holds the keys that it only reads or checks'),
   finishPrimaryLast: onOff('the decision of a transaction is kept until all its keys have their values'),
 } satisfies Readonly<
-  Record<Exclude<keyof Settings, 'cellPrefix'> | 'bootLikeServer' | 'runLikeServer', unknown>
+  Record<
+    Exclude<keyof Settings, 'cellPrefix'> | 'shortestLeaseTicks' | 'bootLikeServer' | 'runLikeServer',
+    unknown
+  >
 >;
 
 export const SETTING_NAMES: readonly string[] = Object.keys(FIELDS);

@@ -2,6 +2,7 @@ import { must } from '../../base/lib/assert.ts';
 import type { NodeId, Tick } from '../../base/lib/numbers.ts';
 import { draw } from '../../base/lib/random.ts';
 import { type Key, nodeId } from '../../base/model/ids.ts';
+import { ticks } from '../../base/model/time.ts';
 import type { RequestQueue } from '../../sim/clients/request-queue.ts';
 import type { ClockFault } from '../../sim/scenario/faults/hosts/host-controls.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
@@ -11,6 +12,7 @@ import type { Host } from '../../sim/world/host.ts';
 import type { Hosting } from '../../sim/world/hosting.ts';
 import { earlierNodeIds, hostNumber } from '../../sim/world/node-ids.ts';
 import type { World } from '../../sim/world/world.ts';
+import { scaleLeaseMargin } from '../node/cache/cache-settings.ts';
 import type { Seat } from '../node/core/membership/seat.ts';
 import { RingCache } from '../node/core/ring/ring-cache.ts';
 import { GatedNode } from '../node/identity/gated-node.ts';
@@ -53,6 +55,7 @@ export class StoreHosting implements Hosting<StoreNode> {
   readonly #arbiter: DuplicateArbiter | undefined;
   readonly #notedEpochs: NotedEpochs = new Map();
   readonly #bootsLikeServer: boolean;
+  readonly #shortestLeaseTicks: number | undefined;
   /** One for each host with `runLikeServer`, and otherwise none. */
   readonly #machines: readonly Machine[];
   readonly #operator: RingOperator;
@@ -62,6 +65,7 @@ export class StoreHosting implements Hosting<StoreNode> {
     this.requests = requests;
     const { bootLikeServer = false, runLikeServer = false } = scenario.settings;
     this.#bootsLikeServer = bootLikeServer || runLikeServer;
+    this.#shortestLeaseTicks = scenario.settings.shortestLeaseTicks;
     this.#machines = runLikeServer ? world.hosts.map(() => ({ clockError: 0, folders: new Map() })) : [];
     this.#operator = new RingOperator(world);
     // In a workload of transactions or locks, every key is a cell.
@@ -97,7 +101,7 @@ export class StoreHosting implements Hosting<StoreNode> {
     // A process that runs on a copy of another node's disk claims that node's ID.
     const claimedId = host.copyOf ?? nodeId;
     const hosts = this.#world.hosts;
-    const settings = this.#settings;
+    const settings = this.#drawSettings(host);
     const options: NodeOptions = {
       id: claimedId,
       ...this.#getProcessIdentity(host),
@@ -125,6 +129,15 @@ export class StoreHosting implements Hosting<StoreNode> {
         : this.#createDuplicateAwareNode(host, gatedNode, options, this.#arbiter);
     node.onRingTimer = (tick) => this.#operator.visit(host, node, tick);
     return node;
+  }
+
+  /** A real node may be started with other flags than its peers, and than the last time. */
+  #drawSettings({ number, bootCount }: StoreHost): Settings {
+    const settings = this.#settings;
+    if (this.#shortestLeaseTicks === undefined) return settings;
+    if (draw(this.#world.random.openStream('leases'), number, bootCount, 0, 0) % 2 === 0) return settings;
+    const leaseTicks = ticks(Math.min(this.#shortestLeaseTicks, settings.leaseTicks));
+    return { ...settings, leaseTicks, leaseMarginTicks: scaleLeaseMargin(settings, leaseTicks) };
   }
 
   #createServerProcess(host: StoreHost, options: NodeOptions, machine: Machine): StoreNode {

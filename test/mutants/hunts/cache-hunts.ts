@@ -70,35 +70,88 @@ const READERS: WorkloadPlan = {
 /**
  * Two replicas grant a lease. One of them crashes for a moment, and then the reader is cut off. The restarted replica
  * must not acknowledge a write together with the third one, which granted no lease.
+ * @param crashDelays when the replica crashes, after the reader is cut off
  */
+function buildRestarts(
+  seed: number,
+  settings: Scenario['settings'],
+  crashDelays: readonly number[],
+): Scenario {
+  const dice = huntDice(seed, 'forgetful');
+  const links = new LinkFaults(10);
+  // The lease of n1 for n3 has expired before n2 crashes.
+  const actions = [400, 1500].flatMap((from): readonly TimedAction[] => {
+    const off = from + 350 + dice.below(200);
+    const until = off + 350;
+    return [
+      ...links.cut([1], [3], from, until),
+      ...links.cut([3], [1], from, until),
+      ...crashDelays.flatMap((delay): readonly TimedAction[] => [
+        { kind: 'crash', at: off + delay, hosts: only(2) },
+        { kind: 'restart', at: off + delay + 1 + dice.below(5), hosts: only(2), disk: { kind: 'kept' } },
+      ]),
+      ...links.cut([3], [2], off + 1, until),
+      ...links.cut([2], [3], off + 1, until),
+    ];
+  });
+  return buildScenario(seed, {
+    title: 'a restarted replica waits for the leases of its previous incarnations',
+    hosts: 3,
+    settings: { ...NO_REMOVALS, ...settings },
+    latency: { kind: 'uniform', min: 1, max: 4 },
+    workload: { ...READERS, clients: 3, keys: 1, singleWriter: true },
+    actions,
+    heal: 2500,
+    convergeTicks: 900,
+    claims: [{ checker: 'register', wanted: 'linearizable' }, ...holds('staleness')],
+  });
+}
+
 export const LEASES_OVER_RESTARTS: Hunt = {
   name: 'lenders that start again',
+  build: (seed) => buildRestarts(seed, LONG_LEASES, [0]),
+};
+
+/** The replica restarts twice, each time perhaps with a shorter lease. */
+export const SHORTENED_LEASES: Hunt = {
+  name: 'lenders with shorter leases',
+  build: (seed) => buildRestarts(seed, { ...LONG_LEASES, shortestLeaseTicks: 20 }, [0, 30]),
+};
+
+/** A reader with a slow clock is cut off from replicas with fast ones, while it holds a long lease. */
+export const DRIFTING_LEASES: Hunt = {
+  name: 'lenders with fast clocks',
   build: (seed) => {
-    const dice = huntDice(seed, 'forgetful');
+    const dice = huntDice(seed, 'drifting');
     const links = new LinkFaults(10);
-    // The lease of n1 for n3 has expired before n2 crashes.
-    const actions = [400, 1500].flatMap((from): readonly TimedAction[] => {
-      const off = from + 350 + dice.below(200);
-      const until = off + 350;
-      return [
-        ...links.cut([1], [3], from, until),
-        ...links.cut([3], [1], from, until),
-        { kind: 'crash', at: off, hosts: only(2) },
-        { kind: 'restart', at: off + 1 + dice.below(5), hosts: only(2), disk: { kind: 'kept' } },
-        ...links.cut([3], [2], off + 1, until),
-        ...links.cut([2], [3], off + 1, until),
-      ];
+    const drifts = [26, 26, 24].map(
+      (numerator, index): TimedAction => ({
+        kind: 'set-clock',
+        at: 50,
+        hosts: only(index + 1),
+        clock: { kind: 'drift', numerator, denominator: 25 },
+      }),
+    );
+    const cuts = [400, 1500].flatMap((start) => {
+      const from = start + dice.below(100);
+      return [...links.cut([1, 2], [3], from, from + 800), ...links.cut([3], [1, 2], from, from + 800)];
     });
     return buildScenario(seed, {
-      title: 'a restarted replica waits for the leases of its previous incarnation',
+      title: 'the margin of a lease grows with its length',
       hosts: 3,
-      settings: { ...NO_REMOVALS, ...LONG_LEASES },
-      latency: { kind: 'uniform', min: 1, max: 4 },
-      workload: { ...READERS, clients: 3, keys: 1, singleWriter: true },
-      actions,
+      settings: {
+        ...NO_REMOVALS,
+        cacheCoherence: 'lease',
+        level: 'linearizable',
+        leaseTicks: ticks(600),
+        operationTimeoutTicks: ticks(1500),
+      },
+      latency: { kind: 'uniform', min: 1, max: 2 },
+      workload: { ...READERS, clients: 3, keys: 1, singleWriter: true, operations: 1000, timeoutTicks: 1600 },
+      actions: [...drifts, ...cuts],
       heal: 2500,
-      convergeTicks: 900,
-      claims: [{ checker: 'register', wanted: 'linearizable' }, ...holds('staleness')],
+      convergeTicks: 2000,
+      claims: [{ checker: 'register', wanted: 'linearizable' }],
     });
   },
 };

@@ -1,10 +1,11 @@
 import type { Key, NodeId, RequestId } from '../../../base/model/ids.ts';
 import type { Operation } from '../../../base/model/operation.ts';
 import type { StoredRecord } from '../../../base/model/record.ts';
-import type { Tick } from '../../../base/model/time.ts';
+import type { Tick, Ticks } from '../../../base/model/time.ts';
 import type { KeyQuorum } from '../core/ring/key-quorum.ts';
-import type { Message } from '../message.ts';
+import type { BorrowReply } from '../message.ts';
 import { QuorumPoll } from '../watch/quorum-poll.ts';
+import { UNSTATED_LEASE } from './cache-settings.ts';
 
 /** The outcome of a successful `CacheQuery`. `record` is undefined if the quorum has no record of the key. */
 export interface QueryResult {
@@ -29,6 +30,8 @@ export class CacheQuery {
   readonly cachedRecord: StoredRecord | undefined;
   /** Set by `Cache` if the key changes meanwhile. The result may then answer the read, but is not cached. */
   isOutdated = false;
+  /** The length of the shortest lease that a replica has granted. */
+  grantedTicks = Number.POSITIVE_INFINITY as Ticks;
   /** Counts all replies, to find a version that a quorum agrees on. */
   readonly #recordPoll: QuorumPoll;
   /** Counts only the replies that promise to report the next change. */
@@ -51,14 +54,16 @@ export class CacheQuery {
     return this.operation === undefined;
   }
 
-  /** Counts a replica's reply (`lent`). Returns the result if the reply completes a quorum. */
-  addReply(from: NodeId, message: Extract<Message, { kind: 'lent' }>): QueryResult | undefined {
+  /** Counts a replica's reply. Returns the result if the reply completes a quorum. */
+  addReply(from: NodeId, message: BorrowReply): QueryResult | undefined {
     const record = message.isUnchanged === true ? this.cachedRecord : message.record;
     const records = record === undefined ? [] : [record];
     const absentKeys = record === undefined ? [this.key] : [];
+    const willNotify = message.kind === 'leased' || message.willNotify;
+    const { leaseTicks } = message.kind === 'leased' ? message : UNSTATED_LEASE;
+    if (willNotify && leaseTicks < this.grantedTicks) this.grantedTicks = leaseTicks;
     // A poll returns the keys on which a quorum now agrees: here this one key, or none.
-    const willQuorumNotify =
-      message.willNotify && this.#notifyPoll.addReply(from, records, absentKeys).length > 0;
+    const willQuorumNotify = willNotify && this.#notifyPoll.addReply(from, records, absentKeys).length > 0;
     const [confirmed] = this.#recordPoll.addReply(from, records, absentKeys);
     return confirmed === undefined
       ? undefined

@@ -16,7 +16,7 @@ export interface CacheSettings {
   readonly cacheBytes: number;
   /** How long a copy may be used after it was requested. Ignored by coherence `validate` and `lease`. */
   readonly cacheTtlTicks: Ticks;
-  /** How long a lease lasts after it was requested, by the coordinator's clock. */
+  /** The length of the leases that this node grants, and the longest that it uses one after requesting it. */
   readonly leaseTicks: Ticks;
   /** How much longer a replica waits for a lease to expire. Must cover the clock drift during one lease. */
   readonly leaseMarginTicks: Ticks;
@@ -61,6 +61,21 @@ export const LAN_CACHE: CacheSettings = {
   capacityEntries: 0,
   capacityBytes: 0,
 };
+
+type LeaseSettings = Pick<CacheSettings, 'leaseTicks' | 'leaseMarginTicks'>;
+
+/** What a grant means that states no length, as those of version 0.14.0. */
+export const UNSTATED_LEASE: LeaseSettings = { leaseTicks: ticks(80), leaseMarginTicks: ticks(10) };
+
+/** Returns how long a replica waits for a lease that it has granted. */
+export function getLeaseWaitTicks({ leaseTicks, leaseMarginTicks }: LeaseSettings): Ticks {
+  return ticks(leaseTicks + leaseMarginTicks);
+}
+
+/** Returns the margin for a lease of another length. Clocks drift in proportion to it. */
+export function scaleLeaseMargin({ leaseTicks, leaseMarginTicks }: LeaseSettings, otherTicks: Ticks): Ticks {
+  return ticks(Math.ceil((leaseMarginTicks * otherTicks) / leaseTicks));
+}
 
 /**
  * How caches follow changes to the records. See docs/store/consistency.md#caches for the guarantees.

@@ -8,7 +8,7 @@ import type { WallClock } from '../clock/wall-clock.ts';
 import { replyToClient, toReadResult } from '../core/coordinator/client-reply.ts';
 import { createTimerId } from '../core/timer.ts';
 import type { Effects } from '../effect.ts';
-import type { Message } from '../message.ts';
+import type { BorrowReply, Message } from '../message.ts';
 import { targetIncarnations } from '../replication/target-incarnations.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
@@ -120,7 +120,7 @@ export class Cache {
   }
 
   /** Handles a replica's reply to `borrow`. Its `queryNumber` is the request ID of the query. */
-  onLent(from: NodeId, message: Extract<Message, { kind: 'lent' }>, now: Tick, effects: Effects): void {
+  onLent(from: NodeId, message: BorrowReply, now: Tick, effects: Effects): void {
     const query = this.#queries.get(message.queryNumber);
     // Request IDs restart with each boot, so a reply to an earlier incarnation could match a new query.
     if (query === undefined || message.incarnation !== this.#parts.incarnation) return;
@@ -214,7 +214,7 @@ export class Cache {
       (record === undefined || compareVersion(record.version, cachedVersion) < 0)
     )
       return;
-    const lifetime = getCopyLifetime(this.#parts.settings);
+    const lifetime = getCopyLifetime(this.#parts.settings, query.grantedTicks);
     // The lifetime counts from the request, so the copy expires here before the replicas consider it expired.
     const generation = this.#parts.capacity?.generation;
     const copy = {
@@ -293,8 +293,11 @@ export class Cache {
   }
 }
 
-function getCopyLifetime({ cacheCoherence, cacheTtlTicks, leaseTicks }: Settings): Ticks {
+function getCopyLifetime(
+  { cacheCoherence, cacheTtlTicks, leaseTicks }: Settings,
+  grantedTicks: Ticks,
+): Ticks {
   // With `validate`, a copy is never used without asking the replicas.
   if (cacheCoherence === 'validate') return 0 as Ticks;
-  return cacheCoherence === 'lease' ? leaseTicks : cacheTtlTicks;
+  return cacheCoherence === 'lease' ? (Math.min(leaseTicks, grantedTicks) as Ticks) : cacheTtlTicks;
 }

@@ -7,7 +7,7 @@ import type { Effects } from '../effect.ts';
 import type { Message } from '../message.ts';
 import type { Settings } from '../settings.ts';
 import { TIMERS } from '../timer.ts';
-import { tracksCopies } from './cache-settings.ts';
+import { getLeaseWaitTicks, tracksCopies } from './cache-settings.ts';
 
 /** How many times an unanswered revocation is sent per lease duration. */
 const REVOKES_PER_LEASE = 4;
@@ -28,8 +28,7 @@ interface Revocation {
  * and sends them `revoke` when it changes.
  *
  * With coherence `lease`, the replica also waits. After appending a newer record, it delays all replies about
- * the key until every lease on the old record has been returned or has expired. Leases are not persisted, so
- * a restarted replica stays silent for one full lease duration.
+ * the key until every lease on the old record has been returned or has expired. `EarlierLeases` covers a restart.
  *
  * Invariant for leases: a lease is granted by a quorum, which overlaps every later quorum, so nobody can read
  * the new record while the old one is still served from a cache.
@@ -42,31 +41,20 @@ export class CopyDirectory {
   /** For each key, the coordinators that have a copy and when it expires by this node's clock. */
   readonly #holders = new Map<Key, Map<NodeId, Tick>>();
   readonly #revocations = new Map<Key, Revocation>();
-  /** The time by which all leases granted before the last restart have expired. */
-  readonly #silentUntil: Tick;
   #nextSweepSize = MIN_SWEEP_SIZE;
 
   constructor(options: {
     readonly settings: Settings;
-    readonly incarnation: number;
-    readonly now: Tick;
     readonly send: (acknowledgement: NodeAcknowledgement, effects: Effects) => void;
   }) {
     this.#settings = options.settings;
     this.#send = options.send;
-    const mayHaveGrantedLeases = options.settings.cacheCoherence === 'lease' && options.incarnation > 1;
-    this.#silentUntil = mayHaveGrantedLeases ? this.#endOfLease(options.now) : (0 as Tick);
   }
 
-  /** Returns false after a restart, while forgotten leases may still be active. */
-  mayReply(now: Tick): boolean {
-    return now >= this.#silentUntil;
-  }
-
-  /** Returns whether any lease granted by this replica may still be active. */
+  /** Returns whether any lease granted by this incarnation may still be active. */
   mayHaveLeases(now: Tick): boolean {
     if (this.#settings.cacheCoherence !== 'lease') return false;
-    if (!this.mayReply(now) || this.#revocations.size > 0) return true;
+    if (this.#revocations.size > 0) return true;
     for (const holders of this.#holders.values())
       for (const expiresAt of holders.values()) if (expiresAt > now) return true;
     return false;
@@ -181,7 +169,6 @@ export class CopyDirectory {
   }
 
   #endOfLease(now: Tick): Tick {
-    const { leaseTicks, leaseMarginTicks } = this.#settings;
-    return (now + leaseTicks + leaseMarginTicks) as Tick;
+    return (now + getLeaseWaitTicks(this.#settings)) as Tick;
   }
 }

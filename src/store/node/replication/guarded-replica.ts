@@ -1,7 +1,7 @@
 import type { Key, NodeId } from '../../../base/model/ids.ts';
 import type { Tick } from '../../../base/model/time.ts';
-import type { CacheRouter } from '../cache/cache-router.ts';
 import type { CapacityLimit } from '../cache/capacity-limit.ts';
+import type { EarlierLeases } from '../cache/earlier-leases.ts';
 import type { TargetIncarnations } from '../core/incarnation.ts';
 import { UNKNOWN_INCARNATION } from '../core/incarnation.ts';
 import type { CoreMessage, CoreMessageOf } from '../core/message.ts';
@@ -23,7 +23,7 @@ interface Guards {
   readonly relearning: Relearning;
   readonly relearningSource: RelearningSource;
   readonly ownership: Ownership | undefined;
-  readonly caching: CacheRouter | undefined;
+  readonly earlierLeases: EarlierLeases;
   readonly capacity: CapacityLimit | undefined;
   readonly consensus: ConsensusRegister;
 }
@@ -93,8 +93,8 @@ export class GuardedReplica implements ReplicaRole {
    * targets some other replica as it was before it lost data, or if this node's disk may have lost the key.
    */
   mayReply(request: TargetIncarnations, key: Key): boolean {
-    const { relearningSource, relearning, ownership, caching, now } = this.#guards;
-    if (ownership?.isForming || caching?.directory.mayReply(now()) === false) return false;
+    const { relearningSource, relearning, ownership, earlierLeases, now } = this.#guards;
+    if (ownership?.isForming || earlierLeases.mayBeActive(now())) return false;
     return relearningSource.acceptsTargets(request) && relearning.canAnswerFor(key);
   }
 }

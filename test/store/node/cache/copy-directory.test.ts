@@ -21,10 +21,10 @@ class Lender {
   readonly effects = new RecordedEffects();
   readonly directory: CopyDirectory;
 
-  constructor(cacheCoherence: Coherence, incarnation = 1) {
+  constructor(cacheCoherence: Coherence) {
     const settings = { ...DRILL, cacheCoherence, leaseTicks: ticks(80), leaseMarginTicks: ticks(10) };
     const send = (said: NodeAcknowledgement) => this.sentReplies.push(said);
-    this.directory = new CopyDirectory({ settings, incarnation, now: tick(1000), send });
+    this.directory = new CopyDirectory({ settings, send });
   }
 
   lend(to: number, now: number, isSettled = true): boolean {
@@ -85,14 +85,6 @@ test('lease: no copy is granted of a record that is being replaced or revoked', 
   lender.lend(2, 1000);
   lender.appendRecord(7, 1010);
   t.false(lender.lend(3, 1011));
-});
-
-test('lease: after a restart a replica sends no replies until the leases of its earlier incarnation have expired', (t) => {
-  const { directory } = new Lender('lease', 2);
-  t.false(directory.mayReply(tick(1089)));
-  t.true(directory.mayHaveLeases(tick(1089)));
-  t.true(directory.mayReply(tick(1090)));
-  t.true(new Lender('lease', 1).directory.mayReply(tick(1000)));
 });
 
 test('invalidate: holders are notified, and nobody waits for them', (t) => {
