@@ -1,11 +1,16 @@
 import { must } from '../../src/base/lib/assert.ts';
 import { MOVED_PUT_MUTANTS, OUTRANKED_RETRY_MUTANTS, RETRY_MUTANTS } from './attempt-mutants.ts';
-import { CACHE_MUTANTS } from './cache-mutants.ts';
+import { CACHE_MUTANTS, UNEQUAL_LEASE_MUTANTS } from './cache-mutants.ts';
 import { CLUSTER_ID_MUTANTS, CLUSTER_TIME_MUTANTS, FULL_STOP_MUTANTS } from './cluster-mutants.ts';
 import { CONSISTENCY_MUTANTS } from './consistency-mutants.ts';
 import { DURABILITY_MUTANTS } from './durability-mutants.ts';
 import { HINT_MUTANTS } from './hint-mutants.ts';
-import { LEASES_OVER_RESTARTS, LEASES_UNDER_FAULTS } from './hunts/cache-hunts.ts';
+import {
+  DRIFTING_LEASES,
+  LEASES_OVER_RESTARTS,
+  LEASES_UNDER_FAULTS,
+  SHORTENED_LEASES,
+} from './hunts/cache-hunts.ts';
 import { CRUD_UNDER_LOSS } from './hunts/classic-hunts.ts';
 import { LATE_DUPLICATES, ONE_REPLICA_DOWN, STEADY_GROUP } from './hunts/client-hunts.ts';
 import { DISK_ROT, REPEATED_POWER_CUTS } from './hunts/disk-hunts.ts';
@@ -43,6 +48,7 @@ import { REPAIR_MUTANTS } from './repair-mutants.ts';
 import { REPLICATION_MUTANTS } from './replication-mutants.ts';
 import { SWIM_MUTANTS } from './swim-mutants.ts';
 import {
+  LATE_TRANSACTION_MUTANTS,
   LOCK_MUTANTS,
   LOCK_SHORTCUT_MUTANTS,
   TRANSACTION_MUTANTS,
@@ -171,6 +177,7 @@ export const SUBJECTS: readonly Subject[] = [
     ],
   },
   { mutants: TRANSACTION_MUTANTS, hunts: [readHunt('transactions under faults')] },
+  { mutants: LATE_TRANSACTION_MUTANTS, hunts: [readSwarmHunt('overtaken-transactions')] },
   { mutants: LOCK_MUTANTS, hunts: [readHunt('locks under faults')] },
   { mutants: TRANSACTION_SHORTCUT_MUTANTS, hunts: [readSwarmHunt('bank'), readSwarmHunt('transactions')] },
   {
@@ -191,6 +198,10 @@ export const SUBJECTS: readonly Subject[] = [
   },
   { mutants: LISTING_MUTANTS, hunts: [readHunt('half stored writes'), readSwarmHunt('listings')] },
   { mutants: WATCH_MUTANTS, hunts: [readHunt('watchers')] },
+  {
+    mutants: UNEQUAL_LEASE_MUTANTS,
+    hunts: [readSwarmHunt('unequal-leases'), SHORTENED_LEASES, DRIFTING_LEASES],
+  },
   {
     mutants: CACHE_MUTANTS,
     hunts: [

@@ -34,6 +34,17 @@ export const TRANSACTION_MUTANTS: readonly Mutant[] = [
   },
 ];
 
+/** Bugs that show only if a retry overtakes the first attempt of a transaction. */
+export const LATE_TRANSACTION_MUTANTS: readonly Mutant[] = [
+  {
+    name: 'refused-without-receipt',
+    file: `${FOLDER}/transact.ts`,
+    find: '(yield* readEarlierResult(context, once)) ?? result',
+    replace: '(void readEarlierResult, result)',
+    breaks: 'the late first attempt of a committed transaction reports a conflict',
+  },
+];
+
 /** Bugs in locks. */
 export const LOCK_MUTANTS: readonly Mutant[] = [
   {

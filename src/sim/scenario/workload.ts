@@ -70,8 +70,6 @@ export interface WorkloadPlan extends WorkloadSettings {
   readonly lists?: Ratio;
   /** The fraction of requests that repeat an acknowledged write under its idempotency key. Defaults to none. */
   readonly repeats?: Ratio;
-  /** The fraction of writes that are sent as a retry, whose first attempt arrives later. Defaults to none. */
-  readonly overtaken?: Ratio;
   readonly startTick: number;
   /**
    * `closed`: a client waits for each reply, then pauses for `thinkTicks`. `open`: a client's requests are

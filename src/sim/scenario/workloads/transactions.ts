@@ -6,16 +6,28 @@ import type { CallOutcome, Turn } from './workload.ts';
 /** One in this many turns writes without an idempotency key, so that a key or a lock holds its decision. */
 const TURNS_PER_SINGLE_ATTEMPT = 3;
 
-export function transact(
+export function* transact(
   turn: Turn,
   parts: Partial<Transaction>,
   step = 0,
 ): Script<AtomicResult<'transact'>> {
   const transaction = { checks: [], reads: [], writes: [], ...parts };
   const isSentOnce = turn.plan.retries === 0 || turn.number % TURNS_PER_SINGLE_ATTEMPT === 0;
-  if (isSentOnce && transaction.writes.length > 0) return turn.send('transact', () => ({ transaction }), 0);
+  if (isSentOnce && transaction.writes.length > 0)
+    return yield* turn.send('transact', () => ({ transaction }), 0);
   const id = `turn-${turn.number}.${step}`.padEnd(8, '_');
-  return turn.send('transact', (attempt) => ({ transaction, token: { id, attempt } }));
+  const createRequest = (attempt: 'first' | 'repeated') => ({ transaction, token: { id, attempt } });
+  const { overtaken } = turn.plan;
+  const isOvertaken =
+    overtaken !== undefined &&
+    transaction.writes.length > 0 &&
+    turn.dice.below(overtaken.denominator) < overtaken.numerator;
+  if (!isOvertaken) return yield* turn.send('transact', createRequest);
+  const retried = yield* turn.send('transact', () => createRequest('repeated'));
+  if (retried.kind !== 'committed') return retried;
+  // The history gets the response to the late attempt, so its checker finds a refusal of what has committed.
+  const late = yield* turn.send('transact', () => createRequest('first'), 0);
+  return late.kind === 'conflict' ? late : retried;
 }
 
 /** Returns undefined if the keys cannot be read. */

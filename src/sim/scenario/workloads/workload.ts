@@ -103,6 +103,8 @@ export interface WorkloadSettings {
   readonly timeoutTicks: number;
   /** How many times a client retries after a definite failure. Writes with an unknown outcome are never retried. */
   readonly retries: number;
+  /** The fraction of writes that are sent as a retry, whose first attempt arrives later. Defaults to none. */
+  readonly overtaken?: Ratio;
   /** If set, half of all writes carry this time to live, in ticks. */
   readonly ttl?: number;
 }

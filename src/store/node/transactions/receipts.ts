@@ -6,6 +6,8 @@
 import { hashText } from '../../../base/lib/hash.ts';
 import type { AtomicResult, Transaction, TransactionToken } from '../../../base/model/transaction.ts';
 import { type Cell, RECEIPT_CELLS, type Receipt } from './cell.ts';
+import { readCell } from './cell-access.ts';
+import type { Task, TaskContext } from './task.ts';
 
 /** Ten minutes. */
 export const RECEIPT_TICKS = 600_000;
@@ -41,6 +43,14 @@ export function findEarlierResult(
   return typeof outcome === 'number'
     ? { kind: 'conflict', check: outcome }
     : { kind: 'committed', rev: outcome, reads: undefined };
+}
+
+/** Like `findEarlierResult`, but reads the cell. */
+export function* readEarlierResult(
+  context: TaskContext,
+  token: FingerprintedToken,
+): Task<AtomicResult<'transact'> | undefined> {
+  return findEarlierResult((yield* readCell(context, getReceiptCellName(token))).cell, token);
 }
 
 /** Returns the cell with one more receipt, and without those that are too old. */
