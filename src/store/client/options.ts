@@ -25,6 +25,11 @@ export interface ClientOptions {
   readonly traceparent?: (() => string | undefined) | undefined;
   /** Turns on the client-side read cache, which is off by default. */
   readonly cache?: CacheOptions | undefined;
+  /**
+   * Gets the first warning of a node, such as that a missing key exists in the other key space. Default:
+   * `process.emitWarning`.
+   */
+  readonly onWarning?: ((warning: string) => void) | undefined;
   /** Has no effect: an argument that cannot be used as it was given is always a `TypeError`. */
   readonly strict?: boolean | undefined;
 }
@@ -36,7 +41,7 @@ const LEVELS: readonly Level[] = ['one', 'quorum', 'linearizable', 'cas'];
 /** Throws `OptionsError` up front. Otherwise a typo would look like unreachable nodes or an idle cache. */
 export function checkOptions(options: ClientOptions): void {
   // JavaScript callers can pass anything.
-  const { nodes, cache, level } = (options ?? {}) as Partial<ClientOptions>;
+  const { nodes, cache, level, onWarning } = (options ?? {}) as Partial<ClientOptions>;
   if (!Array.isArray(nodes))
     throw new OptionsError(`nodes is ${String(nodes)}; allowed: addresses, such as ['127.0.0.1:5001']`);
   if (nodes.length === 0) throw new OptionsError('nodes is empty; give at least one, such as 127.0.0.1:5001');
@@ -45,6 +50,8 @@ export function checkOptions(options: ClientOptions): void {
     throw new OptionsError(`'${invalidNode}' is not an address; allowed: host:port, such as 127.0.0.1:5001`);
   if (level !== undefined && !LEVELS.includes(level))
     throw new OptionsError(`level is '${level}'; allowed: ${LEVELS.join(', ')}`);
+  if (onWarning !== undefined && typeof onWarning !== 'function')
+    throw new OptionsError(`onWarning is ${String(onWarning)}; allowed: a function`);
   if (cache !== undefined && !COHERENCE_MODES.includes(cache.coherence))
     throw new OptionsError(`coherence is '${cache.coherence}'; allowed: ${COHERENCE_MODES.join(', ')}`);
 }

@@ -7,6 +7,7 @@ import type {
   AtomicRequest,
   PageRequest,
 } from '../../../base/model/transaction.ts';
+import type { KeySpaces, Warn } from '../key-spaces.ts';
 import type { QueryParameters } from '../rest/parameters.ts';
 import { DetailedProblem, Problem } from '../rest/problem.ts';
 import type { HttpReply } from '../rest/reply.ts';
@@ -15,9 +16,12 @@ import type { AtomicService } from './atomic-service.ts';
 
 export interface AtomicCall {
   readonly atomics: AtomicService;
+  readonly keySpaces: KeySpaces;
+  readonly warn: Warn;
   /** The key or the name of the lock, still percent-encoded. */
   readonly pathParameter: string;
   readonly query: string;
+  /** Have passed `checkHeaders`. */
   readonly headers: IncomingHttpHeaders;
   readonly readText: () => Promise<string>;
   readonly connection: ClientConnection;

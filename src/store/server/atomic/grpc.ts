@@ -7,7 +7,9 @@ import type {
   UntypedServiceImplementation,
 } from '@grpc/grpc-js';
 import { status as grpcStatus } from '@grpc/grpc-js';
+import { must } from '../../../base/lib/assert.ts';
 import { getHttpStatus, startTiming } from '../grpc/call-metrics.ts';
+import { checkCall, sendWarning } from '../grpc/client-request.ts';
 import {
   createGrpcError,
   describeSpan,
@@ -17,13 +19,14 @@ import {
   type StoreOptions,
 } from '../grpc/store.ts';
 import { parseJson } from '../rest/body.ts';
-import { exceedsBytes, parseKey } from '../rest/parameters.ts';
-import { DetailedProblem, Problem } from '../rest/problem.ts';
+import { exceedsBytes, mayBeRepeated, parseKey } from '../rest/parameters.ts';
+import { badRequest, DetailedProblem, Problem } from '../rest/problem.ts';
+import { checkHeaders, getHeaderRules } from '../rest/request-headers.ts';
 import { parseKeepingValues } from '../rest/stored-json.ts';
 import type { AtomicHandler } from './call.ts';
 import { type CellEvent, type CellWatchRequest, prepareCellWatch } from './cell-watch.ts';
 import { handleAcquire, handleInspect, handleRelease, handleRenew } from './lock-handlers.ts';
-import { type AtomicContext, BODY_LIMIT } from './routes.ts';
+import { ATOMIC_ROUTES, type AtomicContext, BODY_LIMIT } from './routes.ts';
 import { handleList, handleTransaction } from './transaction-handlers.ts';
 
 type Options = AtomicContext &
@@ -52,11 +55,16 @@ interface Request {
 interface Method {
   readonly handler: AtomicHandler;
   readonly isRead?: true;
+  /** The fields of its request that only other methods use. */
+  readonly unusedFields?: readonly (keyof Request)[];
   readonly toQuery?: (request: Request) => Fields;
   readonly toBody?: (request: Request) => string;
   /** Gets the body of a response, or the further fields of a 409. */
   readonly toReply: (body: Fields) => object;
 }
+
+/** For `idempotency_key`, the only field that stands for a header. */
+const FIELD_RULES = getHeaderRules('POST', must(ATOMIC_ROUTES['POST /txn'], 'route'));
 
 /** Formats fields as JSON, without those that are unset. `value` is JSON already, and stays as it was written. */
 function withValue(fields: Fields, value: string): string {
@@ -70,9 +78,11 @@ const withoutDefaults = (fields: Fields) =>
   Object.fromEntries(Object.entries(fields).filter(([, field]) => field !== 0 && field !== ''));
 
 function toTransactionBody({ checks, reads, puts, deletes }: Request): string {
-  const check = checks.map(({ key, rev, lock, token }) =>
-    lock === undefined ? { key, rev: rev || null } : { lock, token },
-  );
+  const check = checks.map(({ key, rev, lock, token }) => {
+    if (lock === undefined ? token !== 0 : rev !== '' || key !== undefined)
+      throw badRequest('a check has either a key and its rev, or a lock and its token');
+    return lock === undefined ? { key, rev: rev || null } : { lock, token };
+  });
   const put = puts.map(({ key, value, ttlMs }) => withValue({ key, ttl_ms: ttlMs }, value));
   return `{"put":[${put.join()}],${JSON.stringify({ check, read: reads, delete: deletes }).slice(1)}`;
 }
@@ -106,9 +116,15 @@ const METHODS: Readonly<Record<string, Method>> = {
     toBody: ({ token, value }) => withValue({ token }, value),
     toReply: () => ({}),
   },
-  Release: { handler: handleRelease, toQuery: ({ token }) => ({ token }), toReply: () => ({}) },
+  Release: {
+    handler: handleRelease,
+    unusedFields: ['value'],
+    toQuery: ({ token }) => ({ token }),
+    toReply: () => ({}),
+  },
   GetLock: {
     handler: handleInspect,
+    unusedFields: ['token', 'value'],
     isRead: true,
     toReply: (body) => (body['held'] === true ? { lock: toLock(body) } : {}),
   },
@@ -144,15 +160,20 @@ export function createAtomicHandlers(options: Options): UntypedServiceImplementa
 }
 
 async function serve(
-  { atomics, accessControl }: Options,
+  { atomics, keySpaces, accessControl }: Options,
   method: Method,
   call: ServerUnaryCall<Request, object>,
 ): Promise<{ readonly reply: object; readonly httpStatus: number }> {
   const authorization = getHeader(call, 'authorization');
   accessControl.check(method.isRead ? 'GET' : 'POST', authorization);
-  atomics.checkSupport();
+  checkCall(call);
   const { request } = call;
   const { name, timeoutMs, idempotencyKey = '' } = request;
+  const headers = idempotencyKey === '' ? {} : { 'idempotency-key': idempotencyKey };
+  checkHeaders(headers, FIELD_RULES, 'this call');
+  for (const field of method.unusedFields ?? [])
+    if (request[field]) throw badRequest(`this call takes no ${field}: leave it out`);
+  atomics.checkSupport(mayBeRepeated(headers));
   const body = method.toBody?.(request) ?? '';
   if (exceedsBytes(body, BODY_LIMIT.maxBytes)) throw new Problem(413, 'Too large', BODY_LIMIT.detail);
   const query = withoutDefaults({ timeout_ms: timeoutMs, ...method.toQuery?.(request) });
@@ -161,7 +182,9 @@ async function serve(
       atomics,
       pathParameter: name === undefined ? '' : encodeURIComponent(parseKey(name)),
       query: new URLSearchParams(query as Record<string, string>).toString(),
-      headers: idempotencyKey === '' ? {} : { 'idempotency-key': idempotencyKey },
+      headers,
+      keySpaces,
+      warn: (warning) => sendWarning(call, warning),
       readText: async () => body,
       connection: {
         get destroyed() {
@@ -191,6 +214,7 @@ function handleWatch(options: Options, call: WatchCall): void {
   try {
     const authorization = getHeader(call, 'authorization');
     options.accessControl.check('GET', authorization);
+    checkCall(call);
     const open = prepareCellWatch(options, { ...call.request, after: call.request.after || undefined });
     const watcher = open({
       send: (events) => events.map((event) => call.write(toWatchMessage(event))).every(Boolean),

@@ -1,16 +1,19 @@
+import type { KeySpaces } from '../key-spaces.ts';
 import { LIMITS } from '../limits.ts';
 import { readBody } from '../rest/body.ts';
 import { startEventStream } from '../rest/event-stream.ts';
 import {
-  headerParameter,
   jsonBody,
   jsonResponse,
+  NOT_FOUND,
   problemResponse,
   queryParameter,
   textResponse,
 } from '../rest/openapi.ts';
-import { QueryParameters } from '../rest/parameters.ts';
+import { mayBeRepeated, QueryParameters } from '../rest/parameters.ts';
 import { badRequest } from '../rest/problem.ts';
+import { addWarning } from '../rest/reply.ts';
+import { HEADER_VALUES, headerParameter } from '../rest/request-headers.ts';
 import type { Route, RouteCall } from '../rest/route-table.ts';
 import { formatJson, StoredJson } from '../rest/stored-json.ts';
 import { endWatch } from '../rest/watch.ts';
@@ -38,6 +41,7 @@ import {
 
 export interface AtomicContext {
   readonly atomics: AtomicService;
+  readonly keySpaces: KeySpaces;
   readonly watchers: WatchRegistry;
 }
 
@@ -52,10 +56,12 @@ export const BODY_LIMIT = {
 /** Backups work in any cluster, so that none misses keys because of one outdated node. */
 const serveAlways =
   (handler: AtomicHandler): Handle =>
-  ({ atomics }, { request, response, pathParameter, query }) => {
+  ({ atomics, keySpaces }, { request, response, pathParameter, query }) => {
     const readText = () => readBody(request, BODY_LIMIT);
     return handler({
       atomics,
+      keySpaces,
+      warn: (warning) => addWarning(response, warning),
       pathParameter,
       query,
       headers: request.headers,
@@ -67,7 +73,7 @@ const serveAlways =
 const serve =
   (handler: AtomicHandler): Handle =>
   (context, call) => {
-    context.atomics.checkSupport();
+    context.atomics.checkSupport(mayBeRepeated(call.request.headers));
     return serveAlways(handler)(context, call);
   };
 
@@ -130,14 +136,16 @@ const PAGE = [queryParameter('prefix', TEXT, 'prefix of the keys to list'), LIMI
 const ONCE = [
   headerParameter(
     'Idempotency-Key',
+    HEADER_VALUES.idempotencyKey,
     'unique ID of this request, 8 to 64 characters, under which it happens once',
   ),
   headerParameter(
     'Idempotency-Repeated',
-    'false if this request was not sent before, which makes a failed check cheaper',
+    HEADER_VALUES.switch,
+    'false if this request was not sent before, which makes a refusal cheaper and definite',
   ),
 ];
-const IF_REV = headerParameter('If-Match', '`rev` of the value to replace');
+const IF_REV = headerParameter('If-Match', HEADER_VALUES.rev, '`rev` of the value to replace');
 const TOKEN = queryParameter('token', INTEGER, 'token of the lock, unless the body has it');
 
 const ERRORS = {
@@ -151,7 +159,6 @@ const WRITE_ERRORS = {
   422: problemResponse('Another transaction had the same Idempotency-Key'),
   507: problemResponse('A replica is out of memory'),
 };
-const NOT_FOUND = jsonResponse('No such key', { const: { found: false } });
 const CHANGED = problemResponse('The key has another revision');
 const LOST = problemResponse('The lock is not held with this token');
 
@@ -190,9 +197,17 @@ export const ATOMIC_ROUTES: Readonly<Record<string, Route<AtomicContext>>> = {
   },
   'GET /txn/kv/{key}': {
     summary: 'Read a key of transactions',
-    parameters: [TIMEOUT],
+    parameters: [
+      TIMEOUT,
+      headerParameter(
+        'If-None-Match',
+        HEADER_VALUES.etags,
+        'ETags of cached values; a match returns 304 without a body',
+      ),
+    ],
     responses: {
       200: jsonResponse('Found', objectOf({ found: { const: true }, ...VALUE_FIELDS })),
+      304: { description: 'The revision matches If-None-Match' },
       404: NOT_FOUND,
       ...ERRORS,
     },
@@ -208,7 +223,7 @@ export const ATOMIC_ROUTES: Readonly<Record<string, Route<AtomicContext>>> = {
         'time to live in milliseconds; without it the value never expires, even if the previous one did',
       ),
       IF_REV,
-      headerParameter('If-None-Match', '*: write only if there is no such key'),
+      headerParameter('If-None-Match', HEADER_VALUES.star, '*: write only if there is no such key'),
       ...ONCE,
     ],
     requestBody: jsonBody({ value: {} }),
@@ -250,6 +265,7 @@ export const ATOMIC_ROUTES: Readonly<Record<string, Route<AtomicContext>>> = {
       ),
       headerParameter(
         'Last-Event-ID',
+        HEADER_VALUES.any,
         'like `after`, which it overrides; browsers send it when they reconnect',
       ),
     ],
@@ -284,7 +300,7 @@ export const ATOMIC_ROUTES: Readonly<Record<string, Route<AtomicContext>>> = {
   },
   'POST /locks/{name}': {
     summary: 'Acquire a lock, or wait for it',
-    parameters: [TIMEOUT, ...ONCE.slice(0, 1)],
+    parameters: [TIMEOUT, ...ONCE],
     requestBody: bodyOf(
       {
         holder: TEXT,

@@ -1,5 +1,6 @@
 /** Handles `/txn` and the routes below it. */
 import type {
+  AtomicCalls,
   KeyedValue,
   RevisedValue,
   Transaction,
@@ -8,11 +9,11 @@ import type {
 } from '../../../base/model/transaction.ts';
 import { KEY_CELLS } from '../../node/transactions/cell.ts';
 import { getCellName } from '../../node/transactions/checks.ts';
-import { getReceiptCellName } from '../../node/transactions/receipts.ts';
-import { toStrongEtag } from '../rest/etag.ts';
+import { addFingerprint, getReceiptCellName } from '../../node/transactions/receipts.ts';
+import { listsEtag, toStrongEtag } from '../rest/etag.ts';
 import { extractValue } from '../rest/kv-value.ts';
-import { parseKeyInPath, parseRepeatedHeader, QueryParameters } from '../rest/parameters.ts';
-import { badRequest, DetailedProblem, Problem, tryWrite } from '../rest/problem.ts';
+import { mayBeRepeated, parseKeyInPath, QueryParameters } from '../rest/parameters.ts';
+import { badRequest, DetailedProblem, doubtRefusal, Problem } from '../rest/problem.ts';
 import { type HttpReply, jsonReply } from '../rest/reply.ts';
 import { StoredJson } from '../rest/stored-json.ts';
 import { parseTransaction } from './bodies.ts';
@@ -26,6 +27,10 @@ import {
 } from './call.ts';
 
 const NOT_FOUND = jsonReply({ found: false }, 404);
+/** A transaction that has run out of time gets this fraction of its timeout more, to read its receipt. */
+const RECEIPT_TIME_DIVISOR = 8;
+
+type Decision = AtomicCalls['transact']['result'];
 
 /** @param conflictStatus the status for a check that fails */
 async function commit(
@@ -34,13 +39,8 @@ async function commit(
   transaction: Transaction,
   conflictStatus: 409 | 412,
 ) {
-  const id = parameters.idempotencyToken?.id;
-  tryWrite(parameters.idempotencyToken?.repeated === true, () => checkRoomForIntents(call, transaction, id));
-  const attempt = parseRepeatedHeader(call.headers) === false ? 'first' : 'repeated';
-  const result = await run(call, parameters, 'transact', {
-    transaction,
-    token: id === undefined ? undefined : { id, attempt },
-  });
+  const result = await decide(call, parameters, transaction);
+  call.warn(call.keySpaces.explainMissingTransactionKeys(listMissingKeys(call, transaction, result)));
   if (result.kind === 'committed') return result;
   if (result.kind === 'token-reused')
     throw new Problem(
@@ -50,6 +50,51 @@ async function commit(
     );
   const check = transaction.checks[result.check];
   throw new DetailedProblem(conflictStatus, 'Check failed', describeFailure(check), { check });
+}
+
+/** Runs a transaction. One with an `Idempotency-Key` is refused only after a look at its receipt. */
+async function decide(
+  call: AtomicCall,
+  parameters: QueryParameters,
+  transaction: Transaction,
+): Promise<Decision> {
+  const { atomics, headers, connection } = call;
+  const { idempotencyToken, timeoutMs = atomics.defaultTimeoutMs } = parameters;
+  const deadline = performance.now() + timeoutMs;
+  const attempt = mayBeRepeated(headers) ? 'repeated' : 'first';
+  const token = idempotencyToken && ({ id: idempotencyToken.id, attempt } as const);
+  try {
+    checkRoomForIntents(call, transaction, token?.id);
+    return await run(call, parameters, 'transact', { transaction, token });
+  } catch (error) {
+    const isRefusal = error instanceof Problem && error.outcome === 'failed';
+    if (!isRefusal || token === undefined || transaction.writes.length === 0) throw error;
+    const remainingMs = Math.ceil(Math.max(deadline - performance.now(), timeoutMs / RECEIPT_TIME_DIVISOR));
+    const earlier = await atomics.readReceipt(addFingerprint(token, transaction), remainingMs, connection);
+    if (earlier !== undefined && earlier.kind !== 'failed' && earlier.kind !== 'unknown') return earlier;
+    // The first attempt of a declared retry may still arrive, even if there is no receipt yet.
+    const isInDoubt =
+      idempotencyToken?.repeated === true || (earlier !== undefined && attempt === 'repeated');
+    throw isInDoubt ? doubtRefusal(error) : error;
+  }
+}
+
+/** Returns the keys that the transaction has found missing, as far as this node can tell. */
+function listMissingKeys(
+  { keySpaces }: AtomicCall,
+  { checks, reads }: Transaction,
+  result: Decision,
+): string[] {
+  if (result.kind === 'token-reused') return [];
+  if (result.kind === 'conflict') {
+    const check = checks[result.check];
+    const wantsValue = check !== undefined && 'key' in check && check.rev !== null;
+    return wantsValue && keySpaces.lacksTransactionKey(check.key) ? [check.key] : [];
+  }
+  return [
+    ...checks.flatMap((check) => ('key' in check && check.rev === null ? [check.key] : [])),
+    ...reads.filter((_, index) => result.reads?.[index] === null),
+  ];
 }
 
 /** An intent on a missing key leaves a cell, even if the key is only read. See `readWithoutIntents`. */
@@ -88,7 +133,6 @@ const toEtagHeader = (rev: string | null) => ['etag', `"${rev}"`];
 
 export const handleTransaction: AtomicHandler = async (call) => {
   const parameters = new QueryParameters(call.query, ['timeout_ms'], call.headers);
-  rejectConditions(call, 'use check in the body');
   const transaction = parseTransaction(await call.readText(), call.atomics.maxValueBytes);
   const { rev, reads } = await commit(call, parameters, transaction, 409);
   if (reads === undefined) return jsonReply({ rev, repeated: true });
@@ -104,8 +148,9 @@ export const handleGet: AtomicHandler = async (call) => {
   const reads = [parseKeyInPath(call.pathParameter)];
   const [content] = (await commit(call, parameters, { checks: [], reads, writes: [] }, 412)).reads ?? [];
   if (!content) return NOT_FOUND;
+  const isUnchanged = listsEtag(call.headers['if-none-match'] ?? '', `"${content.rev}"`);
   return {
-    ...jsonReply({ found: true, ...describeValue(call, content) }),
+    ...jsonReply({ found: true, ...describeValue(call, content) }, isUnchanged ? 304 : 200),
     headers: toEtagHeader(content.rev),
   };
 };
@@ -131,21 +176,9 @@ function writeKey(call: AtomicCall, parameters: QueryParameters, write: Transact
   const { key } = write;
   const { 'if-match': ifMatch, 'if-none-match': ifNoneMatch } = call.headers;
   const checks: TransactionCheck[] = [];
-  if (ifMatch !== undefined) {
-    const [, rev] = /^"?([^"*,\s]+)"?$/.exec(toStrongEtag(ifMatch)) ?? [];
-    if (rev === undefined) throw badRequest(`If-Match is ${ifMatch}; allowed: one rev`);
-    checks.push({ key, rev });
-  }
-  if (ifNoneMatch !== undefined) {
-    if (ifNoneMatch.trim() !== '*') throw badRequest(`If-None-Match is ${ifNoneMatch}; allowed: *`);
-    checks.push({ key, rev: null });
-  }
+  if (ifMatch !== undefined) checks.push({ key, rev: toStrongEtag(ifMatch).replaceAll('"', '') });
+  if (ifNoneMatch !== undefined) checks.push({ key, rev: null });
   return commit(call, parameters, { checks, reads: [key], writes: [write] }, 412);
-}
-
-function rejectConditions({ headers }: AtomicCall, advice: string): void {
-  if ('if-match' in headers || 'if-none-match' in headers)
-    throw badRequest(`this request takes no If-Match or If-None-Match: ${advice}`);
 }
 
 export const handleList: AtomicHandler = async (call) => {

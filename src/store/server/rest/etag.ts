@@ -18,5 +18,9 @@ export function toStrongEtag(etag: string): string {
 
 /** Whether If-Match or If-None-Match, such as `"a", "b"` or `*`, matches the value of a key. */
 export function matchesEtag(header: string, value: string): boolean {
-  return header.trim() === '*' || header.split(',').map(toStrongEtag).includes(computeEtag(value));
+  return listsEtag(header, computeEtag(value));
+}
+
+export function listsEtag(header: string, etag: string): boolean {
+  return header.trim() === '*' || header.split(',').map(toStrongEtag).includes(etag);
 }

@@ -1,3 +1,4 @@
+import type { KeySpaces, Warn } from '../key-spaces.ts';
 import { LIMITS } from '../limits.ts';
 import type { RequestQueue } from '../runtime/request-queue.ts';
 import type { WatchRegistry } from '../runtime/watchers.ts';
@@ -7,15 +8,17 @@ import { handleDeletePrefix } from './delete-prefix.ts';
 import type { KvRoutes } from './kv.ts';
 import { handleMultiKeyRead } from './multi-key.ts';
 import {
-  headerParameter,
   jsonBody,
   jsonResponse,
+  NOT_FOUND,
   problemResponse,
   queryParameter,
   textResponse,
 } from './openapi.ts';
-import { LEVELS, parseRepeatedHeader } from './parameters.ts';
+import { LEVELS, mayBeRepeated } from './parameters.ts';
 import { badRequest } from './problem.ts';
+import { addWarning } from './reply.ts';
+import { HEADER_VALUES, headerParameter } from './request-headers.ts';
 import type { Route, RouteCall } from './route-table.ts';
 import { handleWatch } from './watch.ts';
 
@@ -39,13 +42,22 @@ const SLOPPY_PARAMETER = queryParameter(
   { type: 'boolean' },
   'count hints for unavailable replicas toward the quorum; voids all consistency guarantees',
 );
-const IF_MATCH_HEADER = headerParameter('If-Match', 'ETag of the value to replace, or * for any value');
+const IF_MATCH_HEADER = headerParameter(
+  'If-Match',
+  HEADER_VALUES.etags,
+  'ETag of the value to replace, or * for any value',
+);
 const IDEMPOTENCY_HEADERS = [
   headerParameter(
     'Idempotency-Key',
+    HEADER_VALUES.idempotencyKey,
     'unique ID of this write, 8 to 64 characters. A retry with the same ID is applied at most once; a different write with it gets 422. Only for POST, DELETE, conditional writes and level=cas',
   ),
-  headerParameter('Idempotency-Repeated', 'true if this write may have been sent before'),
+  headerParameter(
+    'Idempotency-Repeated',
+    HEADER_VALUES.switch,
+    'true if this write may have been sent before',
+  ),
 ];
 const VALUE_BODY = jsonBody({ value: {} });
 const ETAG_HEADER = {
@@ -78,7 +90,6 @@ const IDEMPOTENCY_KEY_REUSED = problemResponse(
 const NO_MEMORY = problemResponse(
   'A replica is out of memory; nothing was changed. Reads and plain deletes still work',
 );
-const NOT_FOUND = jsonResponse('No such key', { const: { found: false } });
 const KEY_PAGE_SCHEMA = {
   type: 'object',
   properties: {
@@ -113,13 +124,20 @@ const DELETED_KEYS_SCHEMA = {
 /** The parts of a node that the key routes use. */
 export interface KeyContext {
   readonly kv: KvRoutes;
+  readonly keySpaces: KeySpaces;
   readonly requestQueue: RequestQueue;
   readonly watchers: WatchRegistry;
 }
 
 function handleKey({ kv }: KeyContext, { request, response, method, pathParameter, query, fail }: RouteCall) {
   const readText = (maxValueBytes: number) => readValueBody(request, maxValueBytes);
-  return kv.handle({ method, headers: request.headers, readText, fail }, response, pathParameter, query);
+  const warn: Warn = (warning) => addWarning(response, warning);
+  return kv.handle(
+    { method, headers: request.headers, warn, readText, fail },
+    response,
+    pathParameter,
+    query,
+  );
 }
 
 /** The part of `NODE_ROUTES` that reads, writes, lists and watches keys, with its OpenAPI descriptions. */
@@ -129,7 +147,15 @@ export const KEY_ROUTES: Readonly<Record<string, Route<KeyContext>>> = {
     parameters: [
       LEVEL_PARAMETER,
       TIMEOUT_PARAMETER,
-      headerParameter('If-None-Match', 'ETags of cached values; a match returns 304 without a body'),
+      headerParameter(
+        'If-None-Match',
+        HEADER_VALUES.etags,
+        'ETags of cached values; a match returns 304 without a body',
+      ),
+      ...IDEMPOTENCY_HEADERS.map((header) => ({
+        ...header,
+        description: 'not needed: a read is safe to repeat',
+      })),
     ],
     responses: {
       200: {
@@ -159,7 +185,7 @@ export const KEY_ROUTES: Readonly<Record<string, Route<KeyContext>>> = {
       ),
       SLOPPY_PARAMETER,
       IF_MATCH_HEADER,
-      headerParameter('If-None-Match', '*: write only if there is no such key'),
+      headerParameter('If-None-Match', HEADER_VALUES.star, '*: write only if there is no such key'),
       ...IDEMPOTENCY_HEADERS,
     ],
     requestBody: VALUE_BODY,
@@ -229,7 +255,10 @@ export const KEY_ROUTES: Readonly<Record<string, Route<KeyContext>>> = {
       400: BAD_REQUEST,
       503: problemResponse('Keys may be missing'),
     },
-    handle: ({ requestQueue }, { response, query }) => handleMultiKeyRead(requestQueue, response, query),
+    handle: ({ requestQueue, keySpaces }, { response, query }) =>
+      handleMultiKeyRead(requestQueue, response, query, (key) =>
+        addWarning(response, keySpaces.explainMissingKey(key)),
+      ),
   },
   'DELETE /kv': {
     summary: 'Delete the keys with a prefix, one by one',
@@ -246,6 +275,10 @@ export const KEY_ROUTES: Readonly<Record<string, Route<KeyContext>>> = {
       queryParameter('cursor', { type: 'string' }, '`cursor` of the previous page'),
       LEVEL_PARAMETER,
       { ...TIMEOUT_PARAMETER, description: 'deadline in milliseconds; one minute by default' },
+      ...IDEMPOTENCY_HEADERS.map((header) => ({
+        ...header,
+        description: 'only with Idempotency-Repeated: false; protects nothing',
+      })),
     ],
     responses: {
       200: jsonResponse('Deleted; `deleted` counts the keys', DELETED_KEYS_SCHEMA),
@@ -253,7 +286,7 @@ export const KEY_ROUTES: Readonly<Record<string, Route<KeyContext>>> = {
       503: jsonResponse('Keys may be left; send the request again', DELETED_KEYS_SCHEMA),
     },
     handle: ({ requestQueue }, { request: { headers }, response, query }) => {
-      if (headers['idempotency-key'] !== undefined && parseRepeatedHeader(headers) !== false)
+      if (mayBeRepeated(headers))
         throw badRequest(
           'a deletion by prefix could happen twice, despite its Idempotency-Key: leave the header out',
         );
@@ -272,6 +305,7 @@ export const KEY_ROUTES: Readonly<Record<string, Route<KeyContext>>> = {
       ),
       headerParameter(
         'Last-Event-ID',
+        HEADER_VALUES.any,
         'like `after`, which it overrides; browsers send it when they reconnect',
       ),
     ],

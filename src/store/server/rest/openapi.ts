@@ -1,12 +1,21 @@
 import { LIMITS } from '../limits.ts';
 import { isSafeMethod } from './access-control.ts';
 
-interface ParameterDescription {
+/** The values of a header that a route understands. */
+export interface HeaderValues {
+  readonly pattern: RegExp;
+  /** For the message of a refusal. */
+  readonly allowed: string;
+}
+
+export interface ParameterDescription {
   readonly name: string;
   readonly in: 'query' | 'header';
   readonly required?: true;
   readonly schema: object;
   readonly description: string;
+  /** Only for a header. The router refuses other values. */
+  readonly values?: HeaderValues;
 }
 
 interface ResponseDescription {
@@ -46,6 +55,17 @@ export const problemResponse = (description: string): ResponseDescription => ({
   content: { 'application/problem+json': { schema: { $ref: '#/components/schemas/Problem' } } },
 });
 
+/** For a key of either key space. */
+export const NOT_FOUND: ResponseDescription = {
+  ...jsonResponse('No such key', { const: { found: false } }),
+  headers: {
+    'Orrery-Warning': {
+      description: 'present if this node holds the name in the other key space',
+      schema: { type: 'string' },
+    },
+  },
+};
+
 /** The body of a request: a JSON object with exactly these properties. */
 export const jsonBody = (properties: object): object => ({
   required: true,
@@ -60,13 +80,6 @@ export const queryParameter = (name: string, schema: object, description: string
   name,
   in: 'query',
   schema,
-  description,
-});
-
-export const headerParameter = (name: string, description: string): ParameterDescription => ({
-  name,
-  in: 'header',
-  schema: { type: 'string' },
   description,
 });
 
@@ -155,7 +168,8 @@ export function createOpenApiDocument(
 }
 
 function createOperation(method: string, path: string, route: RouteDescription): object {
-  const { summary, parameters, requestBody, responses = { 200: jsonResponse(summary) }, isPublic } = route;
+  const parameters = route.parameters?.map(({ values: _, ...parameter }) => parameter);
+  const { summary, requestBody, responses = { 200: jsonResponse(summary) }, isPublic } = route;
   const operation = { operationId: formatOperationId(method, path), summary, parameters, requestBody };
   if (isPublic) return { ...operation, security: [], responses };
   const errorResponses = {

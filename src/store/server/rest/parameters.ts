@@ -160,15 +160,24 @@ const hasReplacementCharacter = (text: string): boolean => text.includes('\ufffd
 
 /** Whether the client may have sent this write before. Undefined if it does not say. */
 export function parseRepeatedHeader(headers: IncomingHttpHeaders): boolean | undefined {
-  return SWITCH_VALUES.get(String(headers['idempotency-repeated']).toLowerCase());
+  const text = headers['idempotency-repeated'];
+  return text === undefined ? undefined : SWITCH_VALUES.get(String(text).toLowerCase());
+}
+
+/** Whether a write has an `Idempotency-Key`, and is not declared to be its first attempt. */
+export function mayBeRepeated(headers: IncomingHttpHeaders): boolean {
+  const token = parseIdempotencyToken(headers);
+  return token !== undefined && parseRepeatedHeader(headers) !== false;
 }
 
 function parseIdempotencyToken(headers: IncomingHttpHeaders): Token | undefined {
   const id = headers['idempotency-key'];
-  if (id === undefined) return undefined;
-  if (typeof id !== 'string' || !/^[\x21-\x7e]{8,64}$/.test(id))
-    throw badRequest('Idempotency-Key must be 8 to 64 printable characters, never used before on this key');
-  return { id, repeated: parseRepeatedHeader(headers) === true };
+  const repeated = parseRepeatedHeader(headers) === true;
+  if (id !== undefined) return { id: String(id), repeated };
+  if (!repeated) return undefined;
+  throw badRequest(
+    'Idempotency-Repeated protects no write without Idempotency-Key: send that of the first attempt',
+  );
 }
 
 /** Decodes and validates a percent-encoded key from a URL path. Throws `Problem` if it is invalid. */

@@ -64,9 +64,14 @@ export function tryWrite(isRetry: boolean, step: () => void): void {
     step();
   } catch (error) {
     if (!isRetry || !(error instanceof Problem) || error.status < 500) throw error;
-    const detail = `an earlier attempt may have happened. For this one, ${error.message}`;
-    throw new DetailedProblem(error.status, error.title, detail, { outcome: 'unknown' });
+    throw doubtRefusal(error);
   }
+}
+
+/** Returns the refusal of an attempt as it must be put if an earlier one may have happened. */
+export function doubtRefusal({ status, title, message }: Problem): Problem {
+  const detail = `an earlier attempt may have happened. For this one, ${message}`;
+  return new DetailedProblem(status, title, detail, { outcome: 'unknown' });
 }
 
 export const badRequest = (detail: string): Problem => new Problem(400, 'Bad request', detail);

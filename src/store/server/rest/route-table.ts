@@ -4,6 +4,7 @@ import { getEffectiveMethod } from '../compat/legacy-request.ts';
 import type { RouteDescription } from './openapi.ts';
 import { methodNotAllowed, Problem } from './problem.ts';
 import { type HttpReply, sendError, sendReply } from './reply.ts';
+import { checkHeaders, getHeaderRules, type HeaderRules } from './request-headers.ts';
 
 /** A request and its response, with the URL split into path and query. */
 export interface Exchange {
@@ -50,10 +51,16 @@ export function createExchange(
   return { request, response, method, path, query, fail };
 }
 
-interface RouteMatch<Context> {
+interface TableEntry<Context> {
   readonly route: Route<Context>;
+  /** The method and the template. */
+  readonly name: string;
+  readonly headerRules: HeaderRules;
   /** The route's path pattern, such as `/partition/{key}`. */
   readonly template: string;
+}
+
+interface RouteMatch<Context> extends TableEntry<Context> {
   readonly pathParameter: string;
 }
 
@@ -63,17 +70,14 @@ interface RouteMatch<Context> {
  */
 export class RouteTable<Context> {
   readonly #exactRoutes = new Map<string, RouteMatch<Context>>();
-  readonly #patterns: {
-    readonly pattern: RegExp;
-    readonly route: Route<Context>;
-    readonly template: string;
-  }[] = [];
+  readonly #patterns: { readonly pattern: RegExp; readonly entry: TableEntry<Context> }[] = [];
 
   constructor(routes: Readonly<Record<string, Route<Context>>>) {
     for (const [name, route] of Object.entries(routes)) {
-      const template = name.slice(name.indexOf(' ') + 1);
-      if (template.includes('{')) this.#patterns.push({ pattern: createPattern(name), route, template });
-      else this.#exactRoutes.set(name, { route, template, pathParameter: '' });
+      const [method = '', template = ''] = name.split(' ');
+      const entry = { route, name, headerRules: getHeaderRules(method, route), template };
+      if (template.includes('{')) this.#patterns.push({ pattern: createPattern(name), entry });
+      else this.#exactRoutes.set(name, { ...entry, pathParameter: '' });
     }
   }
 
@@ -82,9 +86,12 @@ export class RouteTable<Context> {
     const name = `${method === 'HEAD' ? 'GET' : method} ${path}`;
     const exactMatch = this.#exactRoutes.get(name);
     if (exactMatch !== undefined) return exactMatch;
-    for (const { pattern, route, template } of this.#patterns) {
+    for (const { pattern, entry } of this.#patterns) {
       const pathParameter = pattern.exec(name)?.[1];
-      if (pathParameter !== undefined) return { route, template, pathParameter };
+      if (pathParameter === undefined) continue;
+      // Faster than a spread.
+      const { route, headerRules, template } = entry;
+      return { route, name: entry.name, headerRules, template, pathParameter };
     }
     return undefined;
   }
@@ -98,6 +105,7 @@ export class RouteTable<Context> {
   async serve(context: Context, exchange: Exchange): Promise<void> {
     const match = this.find(exchange.method, exchange.path);
     if (match === undefined) return this.#replyWithoutRoute(exchange);
+    checkHeaders(exchange.request.headers, match.headerRules, match.name);
     const reply = await match.route.handle(context, { ...exchange, pathParameter: match.pathParameter });
     if (reply !== undefined) sendReply(exchange.response, reply);
   }

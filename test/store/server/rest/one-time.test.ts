@@ -23,12 +23,17 @@ class SlowReadQueue extends RequestQueue {
 
 test('a conditional write has one timeout for its read and its write', async (t) => {
   const requestQueue = new SlowReadQueue(() => undefined, TIMEOUT_MS);
-  const kv = new KvRoutes({ requestQueue, getNodeId: () => nodeId(1), maxValueBytes: 1_000 });
+  const kv = new KvRoutes({
+    requestQueue,
+    keySpaces: { explainMissingKey: () => undefined },
+    getNodeId: () => nodeId(1),
+    maxValueBytes: 1_000,
+  });
   const headers = { 'if-match': computeEtag('1') };
   const status = await new Promise((resolve) => {
     const response = { destroyed: false, writableEnded: false, writeHead: resolve, end: () => {} };
     void kv.handle(
-      { method: 'PUT', headers, readText: () => '{"value":2}', fail: resolve },
+      { method: 'PUT', headers, warn: () => {}, readText: () => '{"value":2}', fail: resolve },
       response,
       'k',
       `timeout_ms=${TIMEOUT_MS}`,
