@@ -52,12 +52,12 @@ test('a setting that is noted as idle does not change the run', (t) => {
     'workload: { kind: crud, operations: 40, start: 60 }\nfaults: [{ at: 90, crash: n2 }]\nend: 400';
   const plain = build(`profile: classic\n${load}`);
   const designs = [{}, { agreedRing: true }, { detector: 'swim' }, { capacityEntries: 3 }];
-  const otherWords = { cachePrefetch: 'sequential' };
+  const otherValues = { cachePrefetch: 'sequential', leaseMarginTicks: 5 };
   for (const { names, isMet } of DEPENDENCIES) {
     const settings = designs.find((one) => !isMet(resolveSettings({ ...plain, settings: one })));
     const defaults = resolveSettings({ ...plain, settings });
     const getOther = (value = 2) => (typeof value === 'boolean' ? !value : value + 1);
-    const changes = names.map((name) => [name, otherWords[name] ?? getOther(defaults[name])]);
+    const changes = names.map((name) => [name, otherValues[name] ?? getOther(defaults[name])]);
     const changed = { ...plain, settings: { ...settings, ...Object.fromEntries(changes) } };
     t.is(listIdleSettings(changed).length, names.length, names.join());
     t.is(`${simulate(changed).digest}`, `${simulate({ ...plain, settings }).digest}`, names.join());

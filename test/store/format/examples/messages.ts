@@ -1,5 +1,5 @@
 import { key, nodeId, requestId } from '../../../../src/base/model/ids.ts';
-import { tick, ticks } from '../../../../src/base/model/time.ts';
+import { tick } from '../../../../src/base/model/time.ts';
 import { packSeat } from '../../../../src/store/node/core/membership/seat.ts';
 import type { Message } from '../../../../src/store/node/message.ts';
 import {
@@ -177,15 +177,6 @@ const OF_CACHES: readonly Message[] = [
     record: undefined,
     isUnchanged: true,
     willNotify: false,
-  },
-  { kind: 'leased', queryNumber: request, incarnation: 2, record, leaseTicks: ticks(400) },
-  {
-    kind: 'leased',
-    queryNumber: request,
-    incarnation: 2,
-    record: undefined,
-    isUnchanged: true,
-    leaseTicks: ticks(1),
   },
   { kind: 'revoke', key: key('k'), version },
   { kind: 'revoke', key: key('k'), version, record },

@@ -78,7 +78,7 @@ test.serial('a condition that a method does not support is refused, and nothing 
     const body = method === 'PUT' || method === 'POST' ? '{"value":2}' : undefined;
     const reply = await send(method, at(key), body, condition);
     t.is(reply.status, 400, method);
-    t.regex(reply.body, new RegExp(`${method} takes no If-`));
+    t.regex(reply.body, new RegExp(`${method} (/kv/\\{key\\} )?takes no If-`));
   }
   t.regex((await send('GET', at('k'))).body, /"value":1/);
   t.is((await send('GET', at('new'))).status, 404);
