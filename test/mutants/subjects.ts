@@ -200,7 +200,7 @@ export const SUBJECTS: readonly Subject[] = [
   { mutants: WATCH_MUTANTS, hunts: [readHunt('watchers')] },
   {
     mutants: UNEQUAL_LEASE_MUTANTS,
-    hunts: [readSwarmHunt('unequal-leases'), SHORTENED_LEASES, DRIFTING_LEASES],
+    hunts: [SHORTENED_LEASES, DRIFTING_LEASES, readSwarmHunt('unequal-leases')],
   },
   {
     mutants: CACHE_MUTANTS,

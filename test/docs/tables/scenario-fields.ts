@@ -79,6 +79,7 @@ function formatDefaults(name: string): string {
       bootLikeServer: false,
       runLikeServer: false,
       maxMemoryBytes: '',
+      shortestLeaseTicks: '',
       ...resolveSettings({ profile, settings: {} }),
     };
     const value: unknown = must(Reflect.get(defaults, name), `the default of ${name}`);

@@ -1,4 +1,5 @@
 import type { Dice } from '../../../src/base/lib/random.ts';
+import { key } from '../../../src/base/model/ids.ts';
 import { ticks } from '../../../src/base/model/time.ts';
 import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
 import type { WorkloadPlan } from '../../../src/sim/scenario/workload.ts';
@@ -6,6 +7,7 @@ import { only, powerCuts } from './host-faults.ts';
 import type { Hunt, TimedAction } from './hunt-plan.ts';
 import { buildScenario, holds, huntDice, NO_REMOVALS, share, WORKLOAD } from './hunt-plan.ts';
 import { isolations, LinkFaults, packetFaults } from './link-faults.ts';
+import { type PlannedRequest, toActions } from './requests.ts';
 
 /**
  * Reads from leased copies while packets are lost, delayed and duplicated, and hosts are cut off, pause and crash for
@@ -70,52 +72,78 @@ const READERS: WorkloadPlan = {
 /**
  * Two replicas grant a lease. One of them crashes for a moment, and then the reader is cut off. The restarted replica
  * must not acknowledge a write together with the third one, which granted no lease.
- * @param crashDelays when the replica crashes, after the reader is cut off
  */
-function buildRestarts(
-  seed: number,
-  settings: Scenario['settings'],
-  crashDelays: readonly number[],
-): Scenario {
-  const dice = huntDice(seed, 'forgetful');
-  const links = new LinkFaults(10);
-  // The lease of n1 for n3 has expired before n2 crashes.
-  const actions = [400, 1500].flatMap((from): readonly TimedAction[] => {
-    const off = from + 350 + dice.below(200);
-    const until = off + 350;
-    return [
-      ...links.cut([1], [3], from, until),
-      ...links.cut([3], [1], from, until),
-      ...crashDelays.flatMap((delay): readonly TimedAction[] => [
-        { kind: 'crash', at: off + delay, hosts: only(2) },
-        { kind: 'restart', at: off + delay + 1 + dice.below(5), hosts: only(2), disk: { kind: 'kept' } },
-      ]),
-      ...links.cut([3], [2], off + 1, until),
-      ...links.cut([2], [3], off + 1, until),
-    ];
-  });
-  return buildScenario(seed, {
-    title: 'a restarted replica waits for the leases of its previous incarnations',
-    hosts: 3,
-    settings: { ...NO_REMOVALS, ...settings },
-    latency: { kind: 'uniform', min: 1, max: 4 },
-    workload: { ...READERS, clients: 3, keys: 1, singleWriter: true },
-    actions,
-    heal: 2500,
-    convergeTicks: 900,
-    claims: [{ checker: 'register', wanted: 'linearizable' }, ...holds('staleness')],
-  });
-}
-
 export const LEASES_OVER_RESTARTS: Hunt = {
   name: 'lenders that start again',
-  build: (seed) => buildRestarts(seed, LONG_LEASES, [0]),
+  build: (seed) => {
+    const dice = huntDice(seed, 'forgetful');
+    const links = new LinkFaults(10);
+    // The lease of n1 for n3 has expired before n2 crashes.
+    const actions = [400, 1500].flatMap((from): readonly TimedAction[] => {
+      const off = from + 350 + dice.below(200);
+      const until = off + 350;
+      return [
+        ...links.cut([1], [3], from, until),
+        ...links.cut([3], [1], from, until),
+        { kind: 'crash', at: off, hosts: only(2) },
+        { kind: 'restart', at: off + 1 + dice.below(5), hosts: only(2), disk: { kind: 'kept' } },
+        ...links.cut([3], [2], off + 1, until),
+        ...links.cut([2], [3], off + 1, until),
+      ];
+    });
+    return buildScenario(seed, {
+      title: 'a restarted replica waits for the leases of its previous incarnation',
+      hosts: 3,
+      settings: { ...NO_REMOVALS, ...LONG_LEASES },
+      latency: { kind: 'uniform', min: 1, max: 4 },
+      workload: { ...READERS, clients: 3, keys: 1, singleWriter: true },
+      actions,
+      heal: 2500,
+      convergeTicks: 900,
+      claims: [{ checker: 'register', wanted: 'linearizable' }, ...holds('staleness')],
+    });
+  },
 };
 
-/** The replica restarts twice, each time perhaps with a shorter lease. */
+/**
+ * n2 and n3 grant a lease to n3, which is then cut off. n2 restarts twice, each time perhaps with a shorter lease, and
+ * must not acknowledge a write together with n1. This is repeated, since the lengths are random.
+ */
 export const SHORTENED_LEASES: Hunt = {
   name: 'lenders with shorter leases',
-  build: (seed) => buildRestarts(seed, { ...LONG_LEASES, shortestLeaseTicks: 20 }, [0, 30]),
+  build: (seed) => {
+    const links = new LinkFaults(10);
+    const starts = Array.from({ length: 8 }, (_, round) => 400 + 800 * round);
+    const restart = (at: number, host: number): readonly TimedAction[] => [
+      { kind: 'crash', at, hosts: only(host) },
+      { kind: 'restart', at: at + 2, hosts: only(host), disk: { kind: 'kept' } },
+    ];
+    const faults = starts.flatMap((from) => [
+      ...links.cut([1], [3], from, from + 340),
+      ...links.cut([3], [1], from, from + 340),
+      ...links.cut([2], [3], from + 30, from + 340),
+      ...links.cut([3], [2], from + 30, from + 340),
+      ...restart(from + 32, 2),
+      ...restart(from + 80, 2),
+      ...restart(from + 350, 3),
+    ]);
+    const read = { kind: 'read', key: key('k') } as const;
+    const requests = starts.flatMap((from): readonly PlannedRequest[] => [
+      { at: from + 10, by: 3, operation: read },
+      { at: from + 170, by: 1, operation: { kind: 'put', key: read.key, value: `v${from}` } },
+      { at: from + 290, by: 3, operation: read },
+    ]);
+    return buildScenario(seed, {
+      title: 'a restarted replica waits for its longest earlier lease',
+      hosts: 3,
+      settings: { ...NO_REMOVALS, ...LONG_LEASES, shortestLeaseTicks: 20 },
+      latency: { kind: 'uniform', min: 1, max: 4 },
+      actions: [...faults, ...toActions(requests)],
+      heal: 6800,
+      convergeTicks: 900,
+      claims: [{ checker: 'register', wanted: 'linearizable' }],
+    });
+  },
 };
 
 /** A reader with a slow clock is cut off from replicas with fast ones, while it holds a long lease. */
