@@ -7,8 +7,9 @@ import { EarlierLeases } from '../../../../src/store/node/cache/earlier-leases.t
 import { RingQuorum } from '../../../../src/store/node/core/ring/key-quorum.ts';
 import { WriteAheadLog } from '../../../../src/store/node/durability/write-ahead-log.ts';
 import type { LogEntry } from '../../../../src/store/node/log-entry.ts';
-import { resolveSettings } from '../../../../src/store/node/profiles.ts';
-import { RecordedEffects } from '../recorded-effects.ts';
+import { CLASSIC, resolveSettings } from '../../../../src/store/node/profiles.ts';
+import { createIntroducer } from '../lone-node.ts';
+import { RecordedEffects, sends } from '../recorded-effects.ts';
 
 const START = 1_000;
 
@@ -27,7 +28,7 @@ function boot(entries: readonly LogEntry[], leaseTicks?: number) {
   };
   let silentTicks = 0;
   while (leases.mayBeActive(tick(START + silentTicks))) silentTicks += 1;
-  return { leases, silentTicks, runUntil };
+  return { silentTicks, runUntil };
 }
 
 test('a restarted replica waits for its longest earlier lease and its margin, even without a cache', (t) => {
@@ -49,11 +50,13 @@ test('a log of 0.14.0 stands for leases of 80 ms', (t) => {
   t.deepEqual([boot([], 20).silentTicks, boot([]).silentTicks], [90, 0]);
 });
 
-test('a longer lease may be granted only once its wait is durable', (t) => {
-  const { leases, runUntil } = boot(boot([], 20).runUntil(0), 400);
-  t.false(leases.coversNewLeases);
-  runUntil(0);
-  t.true(leases.coversNewLeases);
+test('a replica grants a lease only once its wait is durable', (t) => {
+  const node = createIntroducer(3, { ...CLASSIC, cacheCoherence: 'lease' });
+  const borrow = () =>
+    sends(node.receive(3, { kind: 'borrow', queryNumber: requestId(1), incarnation: 1, key: key('k') }));
+  t.like(borrow(), [{ message: { kind: 'lent', willNotify: false } }]);
+  node.syncDisk();
+  t.like(borrow(), [{ message: { kind: 'leased', leaseTicks: CLASSIC.leaseTicks } }]);
 });
 
 const REPLY = { queryNumber: requestId(1), incarnation: 1, record: undefined };

@@ -107,6 +107,7 @@ test('a page that times out in a later round has the keys found so far, and a cu
 
 test('a replica lists a new version only once no cache has a lease on the old one', (t) => {
   const node = createIntroducer(3, { ...CLASSIC, cacheCoherence: 'lease' });
+  node.syncDisk();
   const record = recordAt(5, 'v', key('k'));
   node.receive(3, { kind: 'borrow', queryNumber: REQUEST, incarnation: 1, key: record.key });
   node.receive(2, { kind: 'store', request: undefined, records: [record] });
