@@ -6,9 +6,9 @@
 import { key as toKey } from '../../base/model/ids.ts';
 import { isExpired } from '../../base/model/record.ts';
 import { RESERVED_PREFIX } from '../../base/model/reserved-keys.ts';
-import { applyDecision, isTransient, KEY_CELLS, parseCell } from '../node/transactions/cell.ts';
-import type { Node } from '../node/node.ts';
 import type { Tick } from '../../base/model/time.ts';
+import type { Node } from '../node/node.ts';
+import { applyDecision, isTransient, KEY_CELLS, parseCell } from '../node/transactions/cell.ts';
 
 export const WARNING_HEADER = 'orrery-warning';
 

@@ -1,6 +1,5 @@
 import { performance } from 'node:perf_hooks';
 import type { NodeId } from '../../base/model/ids.ts';
-import type { Tick } from '../../base/model/time.ts';
 import type { Node } from '../node/node.ts';
 import { DetailedProblem } from './rest/problem.ts';
 import type { Runtime } from './runtime/runtime.ts';
@@ -59,6 +58,8 @@ export function findUnreadyReason(state: ReadinessState): string | undefined {
       findWrongClock(runtime.core) ??
       `it is waiting for a part of the ring, on which the owners must agree${advice}`
     );
+  if (runtime.core.awaitsEarlierLeases)
+    return 'it is waiting until the cache leases that it granted before its restart have ended';
   if (!state.isEpochConfirmed) return 'it is asking the other nodes whether its ring is the newest';
   const ownerCount = runtime.epoch?.owners.length ?? 0;
   const reachableCount = ownerCount - unreachableOwners.length;
@@ -94,11 +95,6 @@ function lacksNodes({ core, mesh, replicationFactor = 1 }: ServingNode, expected
   const nodeCount = mesh.connected().length + 1;
   // A node that joins does not know for how many the founder waits.
   return (core.isForming && nodeCount < expectedNodes) || (!core.isOwner && nodeCount < replicationFactor);
-}
-
-export function findLeaseDelay({ core, now }: { core: Node | undefined; now: Tick }): string | undefined {
-  if (core?.awaitsEarlierLeases(now) !== true) return undefined;
-  return 'it is waiting until the cache leases that it granted before its restart have ended';
 }
 
 /** Returns why the node's clock keeps it from serving, if it does. */
