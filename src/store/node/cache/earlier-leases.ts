@@ -1,9 +1,9 @@
 import type { Tick, Ticks } from '../../../base/model/time.ts';
+import { disguise } from '../durability/disguised-entry.ts';
 import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
 import { TIMERS } from '../timer.ts';
 import { type CacheSettings, getLeaseWaitTicks, UNSTATED_LEASE } from './cache-settings.ts';
-import { toLeaseEntry } from './lease-entry.ts';
 
 /**
  * The leases of a replica's earlier incarnations. It has forgotten their keys and holders, so it stays silent until
@@ -43,6 +43,6 @@ export class EarlierLeases {
     // No lease is revoked during the silence, so `CopyDirectory` does not need the timer.
     if (this.coversNewLeases && this.mayBeActive(now))
       effects.setTimer(TIMERS.leases, (this.#endAt - now) as Ticks);
-    else this.#log.append(toLeaseEntry(this.#waitTicks), effects);
+    else this.#log.append(disguise({ kind: 'lease-wait', ticks: this.#waitTicks }), effects);
   }
 }

@@ -6,7 +6,7 @@ import { sliceOfKey } from './hash-tree.ts';
 export interface PurgeHistory {
   /** No owner has purged a tombstone that it stored after this date, other than that of a lock. 0 before any purge. */
   readonly horizon: number;
-  readonly erasure: Erasure | undefined;
+  readonly erasure?: Erasure | undefined;
 }
 
 /** The tombstones that were purged early, and that may have listed a write which a client can still retry. */

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../base/model/ids.ts';
 import { hasCapacity } from '../cache/cache-settings.ts';
-import { encodePurgeEntry } from '../durability/purge-entry.ts';
+import { disguise } from '../durability/disguised-entry.ts';
 import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
 import type { RingView } from '../ring/ring-view.ts';
@@ -43,7 +43,7 @@ export class PurgeLedger {
     const merged = mergeHistories(this.history, history, date);
     if (merged === this.history) return;
     this.history = merged;
-    this.#log.append(encodePurgeEntry({ kind: 'purge-history', history: merged }), effects);
+    this.#log.append(disguise({ kind: 'purge-history', history: merged }), effects);
   }
 
   /** @param history undefined from a node of 0.14.0, which after this comparison may purge whatever is old enough */

@@ -4,7 +4,7 @@ import { type Tick, ticks } from '../../../base/model/time.ts';
 import { compareVersion } from '../../../base/model/version.ts';
 import type { WallClock } from '../clock/wall-clock.ts';
 import { getKeysPerStep } from '../core/stabilizer/key-sweep.ts';
-import { encodePurgeEntry } from '../durability/purge-entry.ts';
+import { disguise } from '../durability/disguised-entry.ts';
 import type { TombstoneAges } from '../durability/tombstone-ages.ts';
 import type { Effects } from '../effect.ts';
 import { estimateBytes } from '../replication/memory-estimate.ts';
@@ -105,7 +105,7 @@ export class TombstonePurge {
     if (date === this.#loggedDate || exactDate < getDatingInterval(this.#settings)) return;
     if (!this.#ages.hasUndated && date >= this.#ages.lastDate) return;
     this.#loggedDate = date;
-    this.#parts.store.log.append(encodePurgeEntry({ kind: 'tombstone-date', date }), effects);
+    this.#parts.store.log.append(disguise({ kind: 'tombstone-date', date }), effects);
   }
 
   /** Takes one step of the sweep. Called when `TIMERS.purge` fires. */

@@ -5,8 +5,8 @@ import { key } from '../../../base/model/ids.ts';
 import type { StoredRecord } from '../../../base/model/record.ts';
 import { fromStoredRequest, type StoredRingRequest } from '../../format/ring.ts';
 import type { NodeIncarnation } from '../../node/core/incarnation.ts';
+import { disguise, reveal } from '../../node/durability/disguised-entry.ts';
 import { DurableState } from '../../node/durability/durable-state.ts';
-import { decodePurgeEntry, encodePurgeEntry } from '../../node/durability/purge-entry.ts';
 import type { LogEntry } from '../../node/log-entry.ts';
 import { shareIfReserved } from '../codec/reserved-key.ts';
 import { getErrorMessage } from '../error-details.ts';
@@ -86,7 +86,7 @@ export class JsonFileEngine implements Engine {
     const keys: [string, JsonRecord][] = [];
     for (const entry of this.#state.toSnapshot()) {
       if (entry.kind === 'put') keys.push([entry.record.key, toJsonRecord(entry.record)]);
-      else if (decodePurgeEntry(entry)?.kind !== 'tombstone-date') rest.push(toJsonEntry(entry));
+      else if (reveal(entry)?.kind !== 'tombstone-date') rest.push(toJsonEntry(entry));
     }
     const file: DataFile = {
       format: FORMAT_VERSION,
@@ -133,7 +133,7 @@ function listRecordEntries({ keys, deleted = [] }: DataFile): readonly LogEntry[
   };
   const dated = deleted.flatMap(({ date, keys }) => [
     ...keys.flatMap(take),
-    encodePurgeEntry({ kind: 'tombstone-date', date }),
+    disguise({ kind: 'tombstone-date', date }),
   ]);
   return [...dated, ...[...records.keys()].flatMap(take)];
 }

@@ -1,7 +1,7 @@
 import test from 'ava';
 import { key, nodeId } from '../../../../src/base/model/ids.ts';
 import { tick } from '../../../../src/base/model/time.ts';
-import { encodePurgeEntry } from '../../../../src/store/node/durability/purge-entry.ts';
+import { disguise } from '../../../../src/store/node/durability/disguised-entry.ts';
 import type { LogEntry } from '../../../../src/store/node/log-entry.ts';
 import { applyLog } from './apply-log.ts';
 
@@ -56,7 +56,7 @@ const remove = (name: string, counter = 1): LogEntry => ({
   kind: 'put',
   record: { key: key(name), version: { counter, writer: nodeId(9), incarnation: 1 }, value: null },
 });
-const date = (at: number) => encodePurgeEntry({ kind: 'tombstone-date', date: at });
+const date = (at: number) => disguise({ kind: 'tombstone-date', date: at });
 const listAges = (entries: readonly LogEntry[]) =>
   [...applyLog(entries).tombstoneAges.listOldestFirst()].map((one) => `${one.key} ${one.date}`);
 

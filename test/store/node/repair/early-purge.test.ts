@@ -3,7 +3,7 @@ import { key, nodeId } from '../../../../src/base/model/ids.ts';
 import { OVERTAKEN_PREFIX } from '../../../../src/base/model/record.ts';
 import { ticks } from '../../../../src/base/model/time.ts';
 import { getKeysPerStep } from '../../../../src/store/node/core/stabilizer/key-sweep.ts';
-import { encodePurgeEntry } from '../../../../src/store/node/durability/purge-entry.ts';
+import { disguise } from '../../../../src/store/node/durability/disguised-entry.ts';
 import { RECORD_BYTES } from '../../../../src/store/node/replication/memory-estimate.ts';
 import { Pair } from './pair.ts';
 
@@ -22,7 +22,7 @@ const remove = (name: string, fields = {}) => ({
   kind: 'put',
   record: { key: key(name), version: VERSION, value: null, ...fields },
 });
-const date = (at: number) => encodePurgeEntry({ kind: 'tombstone-date', date: at });
+const date = (at: number) => disguise({ kind: 'tombstone-date', date: at });
 
 /** Tombstones with the dates 10, 20 and so on, each of which takes a tenth of the memory. */
 const listTombstones = (count: number) =>
