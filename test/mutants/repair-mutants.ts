@@ -47,14 +47,14 @@ export const REPAIR_MUTANTS: readonly Mutant[] = [
   {
     name: 'dropped-at-first-confirmation',
     file: 'src/store/node/core/stabilizer/stabilizer.ts',
-    find: 'if (!this.offers.remove(from, key) || this.offers.isPending(key)) continue;',
-    replace: 'if (!this.offers.remove(from, key)) continue;',
+    find: 'if (this.offers.isPending(key, excused)) return;',
+    replace: '',
     breaks: 'a former owner drops its copy when one replica has confirmed, not all',
   },
   {
     name: 'dropped-in-an-old-ring',
     file: 'src/store/node/core/stabilizer/stabilizer.ts',
-    find: 'if (this.sweep?.ring !== this.view.ring) continue;',
+    find: 'if (this.sweep?.ring !== this.view.ring) return;',
     replace: '',
     breaks: 'a former owner drops its copy when the replicas of an outdated ring have confirmed',
     escapes:
@@ -63,8 +63,8 @@ export const REPAIR_MUTANTS: readonly Mutant[] = [
   {
     name: 'dropped-unasked',
     file: 'src/store/node/core/stabilizer/stabilizer.ts',
-    find: 'if (this.view.getReplicas(key).includes(this.self) || record === undefined) continue;',
-    replace: 'if (record === undefined) continue;',
+    find: 'replicas.includes(this.self) || ',
+    replace: '',
     breaks: 'an owner drops its copy once the others have confirmed theirs',
   },
   {

@@ -37,10 +37,10 @@ import {
 } from './hunts/purge-hunts.ts';
 import { PUT_BESIDE_RETRY } from './hunts/retry-hunts.ts';
 import { CHANGING_RING, COMPETING_LEADERS, SUCCESSIVE_CHANGES } from './hunts/ring-hunts.ts';
-import { readHunt, readSwarmHunt } from './hunts/scenario-hunt.ts';
+import { readHunt, readSwarmHunt, readTestcaseHunt } from './hunts/scenario-hunt.ts';
 import { LISTING_MUTANTS } from './listing-mutants.ts';
 import { MEMBERSHIP_MUTANTS } from './membership-mutants.ts';
-import { MEMORY_MUTANTS } from './memory-mutants.ts';
+import { FULL_RING_MUTANTS, MEMORY_MUTANTS } from './memory-mutants.ts';
 import type { Mutant } from './mutant.ts';
 import { OWNERSHIP_MUTANTS } from './ownership-mutants.ts';
 import { CLOCK_MUTANTS, EARLY_PURGE_MUTANTS, PURGE_MUTANTS, RETIREMENT_MUTANTS } from './purge-mutants.ts';
@@ -195,6 +195,10 @@ export const SUBJECTS: readonly Subject[] = [
   {
     mutants: MEMORY_MUTANTS,
     hunts: [readHunt('overwritten key'), readSwarmHunt('full-nodes'), EMPTIED_NODES],
+  },
+  {
+    mutants: FULL_RING_MUTANTS,
+    hunts: [readHunt('full rings'), readTestcaseHunt('regression', 'relearning-outlasts-a-removed-owner')],
   },
   { mutants: LISTING_MUTANTS, hunts: [readHunt('half stored writes'), readSwarmHunt('listings')] },
   { mutants: WATCH_MUTANTS, hunts: [readHunt('watchers')] },

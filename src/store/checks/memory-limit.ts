@@ -6,6 +6,7 @@ import type { StoreRequest, StoreTrace } from './store-trace.ts';
 
 // These repeat what `memory-policy.ts` states, to keep the checker independent.
 const RESERVE_PERCENT = 110;
+const CEILING_PERCENT = 150;
 const UNSETTLED_TOMBSTONES = 512;
 const LINEAGE_ENTRY_BYTES = 180;
 /** A record, a promise and three entries of a lineage, without the key and the value. */
@@ -13,7 +14,7 @@ const WRITE_BYTES = 220 + 280 + 3 * LINEAGE_ENTRY_BYTES;
 
 /**
  * Checks that the data of no node passes the end of its reserve by more than the lineages of the latest deletions, and
- * the writes that were in progress at one time.
+ * the writes that were in progress at one time. If the ring has changed, the ceiling of a handover replaces the reserve.
  */
 export function checkMemoryLimit(trace: StoreTrace, limitBytes: number | undefined): Judgement {
   if (limitBytes === undefined)
@@ -23,8 +24,9 @@ export function checkMemoryLimit(trace: StoreTrace, limitBytes: number | undefin
   const writes = [...trace.requests.values()].filter(
     ({ requested }) => requested[0]?.event.operation.kind !== 'read',
   );
+  const hasRingChanged = trace.adoptedEpochs.some(({ note }) => note.target !== undefined);
   const allowedBytes =
-    Math.floor((limitBytes * RESERVE_PERCENT) / 100) +
+    Math.floor((limitBytes * (hasRingChanged ? CEILING_PERCENT : RESERVE_PERCENT)) / 100) +
     LINEAGE_ENTRY_BYTES * Math.min(UNSETTLED_TOMBSTONES, countDeletedKeys(writes)) +
     findPeakOfOpenBytes(writes);
   const seen = `at most ${peak.note.bytes} of ${allowedBytes} bytes`;

@@ -1,5 +1,7 @@
 import type { NodeId } from '../../base/model/ids.ts';
+import type { Node } from '../node/node.ts';
 import type { Epoch } from '../node/ownership/epoch.ts';
+import { findHeadroomWarning } from './headroom-advice.ts';
 import type { Log } from './log.ts';
 
 /** Consecutive failed checks before an owner is reported. A single failure may be just a brief outage. */
@@ -24,6 +26,7 @@ interface RingMember {
   readonly address: string;
   readonly replicationFactor: number | undefined;
   readonly runtime: { readonly epoch: Epoch | undefined } | undefined;
+  readonly core: Pick<Node, 'epoch' | 'findReport' | 'headroom'> | undefined;
   addressOf(node: NodeId): string | null;
 }
 
@@ -42,29 +45,81 @@ export function warnOfAbsentOwners(node: RingMember, log: Log): () => void {
     for (const owner of absentOwners.update(isReady ? node.unreachableOwners : []))
       log.warn(
         { node: owner, address: node.addressOf(owner) },
-        `an owner of the ring is unreachable; if it is lost for good, remove it: remove-node ${owner} --dead --at ${node.address}`,
+        findStuckWarning(node) ??
+          findHeadroomWarning(node) ??
+          `an owner of the ring is unreachable; if it is lost for good, remove it: remove-node ${owner} --dead --at ${node.address}`,
       );
   }, CHECK_INTERVAL_MS);
   return () => clearInterval(timer);
 }
 
-/** Whether the ring cannot change: half of the owners are missing, or most replicas of some keys may be. */
-function isStuck({ unreachableOwners: { length }, runtime, replicationFactor = 1 }: RingMember): boolean {
-  return 2 * length >= (runtime?.epoch?.owners.length ?? 0) || 2 * length > replicationFactor;
+/**
+ * Returns the running owners that have lost records, and cannot get them back. Such a node needs all other owners, and
+ * none of them may have lost records too. Until then it answers for no key, and cannot vote.
+ */
+export function listStrandedOwners({ core, unreachableOwners }: RingMember): readonly NodeId[] {
+  const ids = (core?.epoch?.owners ?? [])
+    .map(({ id }) => id)
+    .filter((id) => !unreachableOwners.includes(id) && core?.findReport(id)?.isRelearning === true);
+  return ids.length + unreachableOwners.length > 1 ? ids : [];
 }
 
-/** Names the unreachable owners and the command that helps. Returns undefined if there are none. */
+/** Whether the ring cannot change: half of the owners are missing, or most replicas of some keys may be. */
+function isStuck(node: RingMember): boolean {
+  const { unreachableOwners, runtime, replicationFactor = 1 } = node;
+  const count = unreachableOwners.length + listStrandedOwners(node).length;
+  return 2 * count >= (runtime?.epoch?.owners.length ?? 0) || 2 * count > replicationFactor;
+}
+
+/** Names the owners that are unreachable or stranded, and the command that helps. Returns undefined if there are none. */
 export function formatMissingOwners(node: RingMember): string | undefined {
   const { unreachableOwners: ids, runtime, address } = node;
+  const stranded = listStrandedOwners(node);
+  const start = `missing owners: ${formatNodes(node, ids)}. Start them with their data folders`;
+  if (stranded.length > 0) return formatStrandedOwners(node, stranded, ids.length === 0 ? undefined : start);
   if (ids.length === 0) return undefined;
-  const names = ids.map((id) => `node ${id} (${node.addressOf(id) ?? 'no address'})`);
-  const start = `missing owners: ${names.join(', ')}. Start them with their data folders`;
   if (ids.length === runtime?.epoch?.owners.length) return start;
   const [action, flags] = isStuck(node)
     ? ['give up the writes that no other node has', '--dead --force']
     : ['remove them', '--dead'];
-  const commands = ids.map((id) => `orrery store remove-node ${id} ${flags} --at ${address}`);
-  return `${start}. Only if they are lost for good, ${action}: ${commands.join(' & ')}`;
+  return `${start}. Only if they are lost for good, ${action}: ${formatRemovals(ids, flags, address)}`;
+}
+
+function formatStrandedOwners(
+  node: RingMember,
+  stranded: readonly NodeId[],
+  start: string | undefined,
+): string {
+  const loss = `owners that have lost records from their logs, and serve no key until all other owners have sent theirs: ${formatNodes(node, stranded)}`;
+  const remedy = formatStrandedRemedy(node, stranded);
+  return start === undefined
+    ? `${loss}. They cannot help each other, so ${remedy}`
+    : `${loss}; ${start}. Only if they are lost for good, ${remedy}`;
+}
+
+/** An intact owner gets the commands. If the ring cannot change without the stranded owners, these must go too. */
+function formatStrandedRemedy(node: RingMember, stranded: readonly NodeId[]): string {
+  const { unreachableOwners, runtime, replicationFactor = 1 } = node;
+  const owners = runtime?.epoch?.owners ?? [];
+  const lost = [...unreachableOwners, ...stranded];
+  const intact = owners.find(({ id }) => !lost.includes(id));
+  const address = intact && node.addressOf(intact.id);
+  if (!address)
+    return 'save what is left with `orrery snapshot FILE --data FOLDER`, and restore that or a backup into a new cluster';
+  const canChange = 2 * lost.length < owners.length && 2 * unreachableOwners.length <= replicationFactor;
+  const steps =
+    canChange && stranded.length === 1
+      ? formatRemovals(unreachableOwners, '--dead', address)
+      : `stop ${formatNodes(node, stranded)}, run the following, and then start empty nodes in their place: ${formatRemovals(lost, '--dead --force', address)}`;
+  return `give up the writes that no other node has: ${steps}`;
+}
+
+function formatNodes(node: RingMember, ids: readonly NodeId[]): string {
+  return ids.map((id) => `node ${id} (${node.addressOf(id) ?? 'no address'})`).join(', ');
+}
+
+function formatRemovals(ids: readonly NodeId[], flags: string, address: string): string {
+  return ids.map((id) => `orrery store remove-node ${id} ${flags} --at ${address}`).join(' & ');
 }
 
 /** Returns the warning of a node that is ready, although missing owners block some keys and every change of the ring. */

@@ -2,6 +2,7 @@
 import type { NodeId } from '../../base/model/ids.ts';
 import type { Note } from '../node/note.ts';
 import type { Mesh } from './grpc/mesh.ts';
+import { formatStuckChange } from './headroom-advice.ts';
 import type { Log } from './log.ts';
 import { formatDuplicateNode, formatOutdatedDisk } from './readiness.ts';
 import { ServeError } from './serve-error.ts';
@@ -45,6 +46,8 @@ export function logNote(note: Note, log: Log, node: NodeId, duplicateAddress: st
     // The ring changes without owners that an operator has declared lost.
     case 'owners-given-up':
       return log.warn(note, note.kind);
+    case 'change-stuck':
+      return log.warn(note, formatStuckChange(note.owner));
     default:
       return log[note.kind.startsWith('member-') ? 'info' : 'debug'](note, note.kind);
   }

@@ -21,6 +21,8 @@ export interface ReadinessState {
   readonly expectedNodes: number;
   /** The owners (nodes that hold part of the ring) that this node has no connection to. */
   readonly unreachableOwners: readonly NodeId[];
+  /** The running owners that have lost records, and cannot get them back. */
+  readonly strandedOwners: readonly NodeId[];
   /** When a peer last disconnected, as `performance.now()`. */
   readonly lastDisconnectAt: number;
   /** A different address that peers advertise for this node's ID, if any. */
@@ -64,8 +66,10 @@ export function findUnreadyReason(state: ReadinessState): string | undefined {
   const ownerCount = runtime.epoch?.owners.length ?? 0;
   const reachableCount = ownerCount - unreachableOwners.length;
   const hasMajority = reachableCount > ownerCount / 2;
-  if (hasMajority || performance.now() - lastDisconnectAt < RECONNECT_GRACE_MS)
+  const hasIntactMajority = reachableCount - state.strandedOwners.length > ownerCount / 2;
+  if (hasIntactMajority || performance.now() - lastDisconnectAt < RECONNECT_GRACE_MS)
     return findClockProblem(runtime.core);
+  if (hasMajority) return `too few owners of the ring have their records${failureSuffix}${advice}`;
   // The message counts only the other owners, so subtract this node.
   return `it can reach only ${reachableCount - 1} of the ${ownerCount - 1} other owners of the ring${failureSuffix}${advice}`;
 }

@@ -32,7 +32,7 @@ export class SimulatedMemoryLimit {
   }
 
   filterMessage(node: Node, from: NodeId, message: Message): Message | undefined {
-    return from === this.#id ? message : node.memory.dropWrites(message);
+    return from === this.#id ? message : node.memory.dropWrites(message, this.#getPeerState);
   }
 
   /** Records each new peak of a node that is full, for the checker `memory-limit`. */

@@ -21,7 +21,11 @@ export function readHunt(name: string): Hunt {
 
 /** The hunt that is a file of `testcases/swarm`. */
 export function readSwarmHunt(name: string): Hunt {
-  const path = `testcases/swarm/${name}.yaml`;
+  return readTestcaseHunt('swarm', name);
+}
+
+export function readTestcaseHunt(folder: string, name: string): Hunt {
+  const path = `testcases/${folder}/${name}.yaml`;
   const file = readScenarioFile(readFileSync(join(repositoryRoot, path), 'utf8'), path);
-  return { name: `swarm ${name}`, build: (seed) => file.build(seed) };
+  return { name: `${folder} ${name}`, build: (seed) => file.build(seed) };
 }

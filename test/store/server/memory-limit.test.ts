@@ -90,7 +90,9 @@ test.serial('a full node accepts those of several records that fit', async (t) =
     kind: 'bundle',
     messages: [{ ...store, records: [newer] }],
   });
-  t.is(node.mesh.filterMessage({ ...store, request: requestId(1) }), undefined);
+  // Without this replica, the read would have no quorum.
+  const readRepair = { ...store, request: requestId(1) };
+  t.deepEqual(node.mesh.filterMessage(readRepair), readRepair);
 });
 
 test.serial(

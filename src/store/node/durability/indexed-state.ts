@@ -30,7 +30,15 @@ export class IndexedState extends DurableState {
   }
 
   getMemoryBytes(): number {
+    return this.#getMemoryEstimate().total;
+  }
+
+  getLiveBytes(): number {
+    return this.#getMemoryEstimate().live;
+  }
+
+  #getMemoryEstimate(): MemoryEstimate {
     this.#memoryEstimate ??= new MemoryEstimate(this);
-    return this.#memoryEstimate.total;
+    return this.#memoryEstimate;
   }
 }

@@ -3,7 +3,7 @@
  * returns the next epoch, or undefined if the transition does not apply. `Owner` explains `since` and `stays`.
  */
 import type { NodeId } from '../../../base/model/ids.ts';
-import { type Epoch, type Owner, sortOwners } from './epoch.ts';
+import { type Epoch, findOwner, type Owner, sortOwners } from './epoch.ts';
 
 /** The nodes to add to and remove from the ring. */
 export interface RingChange {
@@ -28,6 +28,15 @@ export function beginChange(
   return { cluster, number: nextNumber, owners, target };
 }
 
+/** Adds joining nodes to the pending change. To the owners, that is a rollback and a new change in one epoch. */
+export function widenChange(epoch: Epoch, { join, leave }: RingChange): Epoch | undefined {
+  const { number, owners, target } = epoch;
+  const newcomers = join.filter(({ id }) => findOwner(epoch, id) === undefined);
+  if (target === undefined || newcomers.length === 0) return undefined;
+  const next = beginChange({ cluster: epoch.cluster, number, owners: target }, { join: newcomers, leave });
+  return next && { ...next, owners };
+}
+
 /** Changes nothing but the number. */
 export function renewEpoch(epoch: Epoch): Epoch {
   return { ...epoch, number: epoch.number + 1 };
@@ -43,7 +52,7 @@ export function rollBackChange({ cluster, number, owners, target }: Epoch): Epoc
 }
 
 /**
- * Rolls back the pending change for an operator. Each leaving owner gets the current epoch number in `stays`,
+ * Rolls back the pending change for good. Each leaving owner gets the current epoch number in `stays`,
  * which voids the leave requests made up to now.
  */
 export function cancelChange(epoch: Epoch): Epoch | undefined {

@@ -1,4 +1,4 @@
-import type { Key, NodeId } from '../../../base/model/ids.ts';
+import { type Key, NO_NODES, type NodeId } from '../../../base/model/ids.ts';
 import type { Tick } from '../../../base/model/time.ts';
 import type { KeyVersion, Version } from '../../../base/model/version.ts';
 import { listVersions } from '../../../base/model/version.ts';
@@ -8,6 +8,10 @@ import { Stabilizer } from '../core/stabilizer/stabilizer.ts';
 import type { Effects } from '../effect.ts';
 import type { RecordStore } from '../replication/record-store.ts';
 import type { RingView } from '../ring/ring-view.ts';
+import type { Settings } from '../settings.ts';
+
+/** From this fraction of its memory limit, a node keeps no surplus copy for the sake of a replica that is down. */
+const SURPLUS_SHARE = 0.5;
 
 /**
  * The core's `Stabilizer`, which also hands records over while a ring change is pending. Its offers then carry "promises":
@@ -16,6 +20,12 @@ import type { RingView } from '../ring/ring-view.ts';
 export class Handover extends Stabilizer {
   declare protected readonly view: RingView;
   declare protected readonly store: RecordStore;
+  readonly #limitBytes: number | undefined;
+
+  constructor(self: NodeId, settings: Settings, view: RingView, store: RecordStore) {
+    super(self, settings, view, store);
+    this.#limitBytes = settings.agreedRing ? settings.maxMemoryBytes : undefined;
+  }
 
   /** Whether there are no open offers and no ring change left to plan for. */
   get isIdle(): boolean {
@@ -91,6 +101,15 @@ export class Handover extends Stabilizer {
     return (
       super.maySkip(key, replicas) && this.view.getNextQuorum(key)?.isImpossibleWithout(replicas) !== true
     );
+  }
+
+  /** Otherwise a join would free no memory while an owner is absent. The replicas that are up must be a quorum. */
+  protected override listExcused(key: Key): readonly NodeId[] {
+    if (this.#limitBytes === undefined || this.store.bytes < SURPLUS_SHARE * this.#limitBytes)
+      return NO_NODES;
+    const quorum = this.view.getNextQuorum(key) ?? this.view.getQuorum(key, 'majority');
+    const absent = this.view.getReplicas(key).filter((replica) => !this.view.isLiveMember(replica));
+    return quorum.isImpossibleWithout(absent) ? NO_NODES : absent;
   }
 
   /** After a ring change, the timer starts a sweep over the promises that came before any record. */

@@ -6,12 +6,19 @@ import { hasCapacity } from '../cache/cache-settings.ts';
 import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
 import type { Message } from '../message.ts';
+import { estimateHintBytes } from '../replication/memory-estimate.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import { TIMERS } from '../timer.ts';
 import { type Hint, sizeOfHint } from './hint-store.ts';
 
 const MAX_BATCH_SIZE = 256;
+/**
+ * An owner may stay absent for long, and its hints should stop no write. So they take at most this fraction of the memory
+ * limit, and none is added from `CROWDED_SHARE` on.
+ */
+const HINT_SHARE = 1 / 16;
+const CROWDED_SHARE = 0.8;
 
 /**
  * The keeper side of hinted handoff: stores writes that another replica (the hint's "owner") missed while it
@@ -58,13 +65,7 @@ export class HintedHandoff {
     const existingHint = hints.get(owner, record.key);
     if (existingHint === undefined || compareVersion(existingHint.record.version, record.version) < 0) {
       const bytes = sizeOfHint(record);
-      const { hintBytes, maxMemoryBytes } = this.#settings;
-      // With a capacity, values make room for a hint.
-      const isFull =
-        maxMemoryBytes !== undefined &&
-        !hasCapacity(this.#settings) &&
-        this.#log.state.getMemoryBytes() >= maxMemoryBytes;
-      if (isFull || hints.bytes + this.#pendingBytes + bytes > hintBytes) {
+      if (this.#lacksMemory || hints.bytes + this.#pendingBytes + bytes > this.#settings.hintBytes) {
         effects.note({ kind: 'hint-dropped', owner, key: record.key, reason: 'full' });
         return undefined;
       }
@@ -81,6 +82,17 @@ export class HintedHandoff {
     const reply: Message = { kind: 'hinted', request, owner };
     this.#log.sendWhenDurable({ to: from, message: reply }, effects);
     return reply;
+  }
+
+  get #lacksMemory(): boolean {
+    const { maxMemoryBytes } = this.#settings;
+    const { state } = this.#log;
+    // With a capacity, values make room for a hint.
+    if (maxMemoryBytes === undefined || hasCapacity(this.#settings)) return false;
+    return (
+      estimateHintBytes(state.hints) >= HINT_SHARE * maxMemoryBytes ||
+      state.getMemoryBytes() >= CROWDED_SHARE * maxMemoryBytes
+    );
   }
 
   /** Drops expired hints, and sends the next batch to each owner that is up. */

@@ -5,7 +5,7 @@ import type { KeyQuorum } from '../core/ring/key-quorum.ts';
 import { RingQuorum } from '../core/ring/key-quorum.ts';
 import type { QuorumSize } from '../core/ring/member-ring.ts';
 import { MemberRing } from '../core/ring/member-ring.ts';
-import type { ReplicaPlacement } from '../core/ring/ring.ts';
+import type { ReplicaPlacement, Ring } from '../core/ring/ring.ts';
 import type { RingCache } from '../core/ring/ring-cache.ts';
 import type { RingMembers } from '../core/ring/ring-members.ts';
 import { type Epoch, type Owner, presentAndFutureOwners } from '../ownership/epoch.ts';
@@ -57,11 +57,12 @@ export class RingView extends MemberRing {
   override get ring(): ReplicaPlacement {
     const nextOwners = this.epoch?.target;
     if (nextOwners === undefined) return this.currentRing;
-    this.#jointRing ??= new JointRing(
-      this.currentRing,
-      this.ringCache.getRing(toRingMembers(nextOwners), this.currentRing),
-    );
+    this.#jointRing ??= new JointRing(this.currentRing, this.getRingOf(nextOwners));
     return this.#jointRing;
+  }
+
+  getRingOf(owners: readonly Owner[]): Ring {
+    return this.ringCache.getRing(toRingMembers(owners), this.currentRing);
   }
 
   /** The current epoch. Undefined if `agreedRing` is off or this node has not learned one yet. */

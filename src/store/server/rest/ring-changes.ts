@@ -4,6 +4,7 @@ import type { NodeId } from '../../../base/model/ids.ts';
 import { type Epoch, findOwner } from '../../node/ownership/epoch.ts';
 import { RING_ACTIONS, type RingAction, type RingActionOutcome } from '../../node/ownership/ring-action.ts';
 import { isNodeAt } from '../advertised-address.ts';
+import { findRemovalProblem, formatRefusedRemoval } from '../headroom-advice.ts';
 import { HTTP_TIMEOUT_MS, type HttpClient } from '../http-client.ts';
 import type { LiveNode } from '../live-node.ts';
 import type { Log } from '../log.ts';
@@ -74,6 +75,8 @@ export class RingChanges {
     checkNotLastOwner(epoch, id);
     const nodeAddress = this.#node.addressOf(id);
     if (!handsOver) return this.#removeDead(id, nodeAddress, mode);
+    // A node of 0.14.0 would not refuse its own removal.
+    this.#checkRoom(id);
     const reply = nodeAddress === null ? undefined : await this.#forwardRemoval(id, nodeAddress, mode);
     if (reply !== undefined) return reply;
     throw new Problem(
@@ -113,6 +116,11 @@ export class RingChanges {
     throw unknownOutcome('No reply', `node ${id} did not reply, and may still leave: send the request again`);
   }
 
+  #checkRoom(id: NodeId): void {
+    const problem = findRemovalProblem(this.#node.core, id, 'by-hand');
+    if (problem !== undefined) throw new Problem(409, 'No room', formatRefusedRemoval(problem));
+  }
+
   /** A process ignores requests until it has been granted its node ID, and once it stops. */
   #checkCoreRuns(): void {
     const { core, isClosing, failure } = this.#node;
@@ -142,6 +150,7 @@ export class RingChanges {
     if (id === node.id && node.core?.hasLeft === true) return accepted;
     const epoch = await this.#confirmEpoch(mode);
     checkNotLastOwner(epoch, id);
+    if (mode !== 'forced') this.#checkRoom(id);
     // Its request to join may be under way, and would outlast this one.
     if (id === node.id && findOwner(epoch, id) === undefined)
       throw new Problem(

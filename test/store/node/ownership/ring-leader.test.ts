@@ -11,6 +11,7 @@ import { RingLeader } from '../../../../src/store/node/ownership/ring-leader.ts'
 import { DRILL } from '../../../../src/store/node/profiles.ts';
 import { plainMembers } from '../plain-members.ts';
 import { epochOf } from './epochs.ts';
+import { createHeadroom } from './reports.ts';
 
 const SETTINGS = {
   ...DRILL,
@@ -38,7 +39,7 @@ const lost = (node: number): RingChangeRequest => ({
 /** A ring leader that observed an epoch from tick 0 to `until`; the `absent` nodes were down all the time. */
 function createLeader(epoch: Epoch, { absent = [], requests = [], until = 0 }: Observations = {}) {
   const away = new Set(absent);
-  const leader = new RingLeader(SETTINGS, (node) => !away.has(node));
+  const leader = new RingLeader(SETTINGS, (node) => !away.has(node), createHeadroom({}));
   updateLeader(leader, epoch, tick(0));
   for (const wish of requests) leader.addRequest(wish, tick(until));
   updateLeader(leader, epoch, tick(until));

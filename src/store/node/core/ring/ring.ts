@@ -62,6 +62,13 @@ export class Ring implements ReplicaPlacement {
     return this.#tokens.owners.length;
   }
 
+  /** Returns the fraction of all positions that lie in an arc. */
+  measureArc(arc: number): number {
+    const { high } = this.#tokens;
+    const length = (high[arc] as number) - (high.at(arc - 1) as number);
+    return length / 0x1_0000_0000 + (arc === 0 ? 1 : 0);
+  }
+
   /** Returns whether the ring has exactly these members, with the same zones and weights. */
   hasMembers({ ids, seats }: RingMembers): boolean {
     return areEqual(this.#members.ids, ids) && areEqual(this.#members.seats, seats);

@@ -1,6 +1,6 @@
 import { ChurnMap } from '../../../../base/lib/churn-map.ts';
 import { compareText } from '../../../../base/lib/order.ts';
-import type { Key, NodeId } from '../../../../base/model/ids.ts';
+import { type Key, NO_NODES, type NodeId } from '../../../../base/model/ids.ts';
 import type { StoredRecord } from '../../../../base/model/record.ts';
 import type { Tick } from '../../../../base/model/time.ts';
 import { compareVersion, type Version } from '../../../../base/model/version.ts';
@@ -107,9 +107,10 @@ export class PendingOffers {
     return true;
   }
 
-  /** Returns whether any replica has yet to confirm the key. */
-  isPending(key: Key): boolean {
-    for (const { offers } of this.#windows.values()) if (offers.get(key) !== undefined) return true;
+  /** Returns whether any replica but the `excused` ones has yet to confirm the key. */
+  isPending(key: Key, excused = NO_NODES): boolean {
+    for (const [replica, { offers }] of this.#windows)
+      if (offers.get(key) !== undefined && !excused.includes(replica)) return true;
     return false;
   }
 

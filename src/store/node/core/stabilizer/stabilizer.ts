@@ -1,4 +1,4 @@
-import type { Key, NodeId } from '../../../../base/model/ids.ts';
+import { type Key, NO_NODES, type NodeId } from '../../../../base/model/ids.ts';
 import type { StoredRecord } from '../../../../base/model/record.ts';
 import type { Tick } from '../../../../base/model/time.ts';
 import { compareVersion, type KeyVersion, listVersions } from '../../../../base/model/version.ts';
@@ -85,6 +85,8 @@ export class Stabilizer {
     for (const [to, keys] of this.offers.takeDue(now, this.#settings.offerRetryTicks)) {
       const entries = listVersions(keys, (key) => this.store.getDurable(key)?.version);
       this.sendOffer(to, keys, entries, effects);
+      // The replica may have gone down after all others had confirmed.
+      if (!this.view.isLiveMember(to)) for (const key of keys) this.#dropIfSurplus(key, effects);
     }
     this.scheduleIfPending(effects);
   }
@@ -210,17 +212,30 @@ export class Stabilizer {
         const isReplica = this.view.getReplicas(key).includes(this.self);
         if (!isReplica || !this.offers.addOutdatedConfirmation(from, key, version)) continue;
       }
-      // Drop the local copy only when the last open offer of the key has been confirmed.
-      if (!this.offers.remove(from, key) || this.offers.isPending(key)) continue;
-      // The ring has changed since the offer, so there may be replicas that have not been asked.
-      if (this.sweep?.ring !== this.view.ring) continue;
-      if (this.view.getReplicas(key).includes(this.self) || record === undefined) continue;
-      if (this.sweep?.hasOffered(key, this.view.getReplicas(key)) !== true) continue;
-      effects.note({ kind: 'record-dropped', key });
-      this.store.drop(key, effects);
-      // This key has no open offers left, so its removal need not trigger a full check in `#pruneOffers`.
-      this.#checkedRemovedCount += 1;
+      if (this.offers.remove(from, key)) this.#dropIfSurplus(key, effects);
     }
+  }
+
+  #dropIfSurplus(key: Key, effects: CoreEffects): void {
+    const replicas = this.view.getReplicas(key);
+    if (replicas.includes(this.self) || this.store.getNewest(key) === undefined) return;
+    const excused = this.listExcused(key);
+    // Drop the local copy only when the last open offer of the key has been confirmed.
+    if (this.offers.isPending(key, excused)) return;
+    // The ring has changed since the offer, so there may be replicas that have not been asked.
+    if (this.sweep?.ring !== this.view.ring) return;
+    const awaited = replicas.filter((replica) => !excused.includes(replica));
+    if (this.sweep?.hasOffered(key, awaited) !== true) return;
+    effects.note({ kind: 'record-dropped', key });
+    this.store.drop(key, effects);
+    // The key's offers end here, so its removal need not trigger a full check in `#pruneOffers`.
+    for (const replica of excused) this.offers.remove(replica, key);
+    this.#checkedRemovedCount += 1;
+  }
+
+  /** Returns the replicas whose confirmation this node does not wait for before it drops its copy. */
+  protected listExcused(_key: Key): readonly NodeId[] {
+    return NO_NODES;
   }
 
   protected scheduleIfPending(effects: CoreEffects): void {
