@@ -9,6 +9,8 @@ faults:
   - { at: 400, operation: { put: fig, value: green, level: linearizable, by: n1 } }
   - { at: 500, join: n5 }
   - { at: 800, crash: n5 }
+  - { at: 2200, crash: n2, until: 2500 }
+  - { at: 2300, operation: { read: fig, level: linearizable, by: n1, answer: ok } }
 heal: { at: 3200, play: false }
 converge: 200
-expect: { exact-replicas: holds, agreed-ring: holds }
+expect: { expected-answers: holds, exact-replicas: holds, agreed-ring: holds }
