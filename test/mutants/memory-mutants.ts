@@ -104,4 +104,12 @@ export const FULL_RING_MUTANTS: readonly Mutant[] = [
     replace: '',
     breaks: 'a node that has lost records waits forever for an owner that has been removed',
   },
+  {
+    name: 'damaged-owner-hands-over',
+    file: 'src/store/node/ownership/ownership.ts',
+    find: "lostKeys.size > 0 ? 'reported-partly'",
+    replace: "lostKeys.size < 0 ? 'reported-partly'",
+    breaks:
+      'an absent owner with the only copy of a write is removed, since an owner that has lost it counts as finished',
+  },
 ];

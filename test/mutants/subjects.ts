@@ -198,7 +198,11 @@ export const SUBJECTS: readonly Subject[] = [
   },
   {
     mutants: FULL_RING_MUTANTS,
-    hunts: [readHunt('full rings'), readTestcaseHunt('regression', 'relearning-outlasts-a-removed-owner')],
+    hunts: [
+      readHunt('full rings'),
+      readTestcaseHunt('regression', 'relearning-outlasts-a-removed-owner'),
+      readTestcaseHunt('regression', 'a-removal-waits-for-the-only-copy'),
+    ],
   },
   { mutants: LISTING_MUTANTS, hunts: [readHunt('half stored writes'), readSwarmHunt('listings')] },
   { mutants: WATCH_MUTANTS, hunts: [readHunt('watchers')] },

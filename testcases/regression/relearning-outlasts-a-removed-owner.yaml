@@ -7,6 +7,7 @@ workload: { kind: registers, level: quorum, clients: 1, keys: 10, operations: 30
 faults:
   - { at: 1000, crash: n3 }
   - { at: 1000, restart: n2, disk: { older: 700 } }
+  - { at: 2500, dismiss: n3, lost: true }
   - { at: 4000, operation: { put: later, value: x, by: n2, answer: ok } }
 end: 4300
 expect: { expected-answers: holds, agreed-ring: holds }

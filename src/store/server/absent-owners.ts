@@ -109,7 +109,7 @@ function formatStrandedRemedy(node: RingMember, stranded: readonly NodeId[]): st
   const canChange = 2 * lost.length < owners.length && 2 * unreachableOwners.length <= replicationFactor;
   const steps =
     canChange && stranded.length === 1
-      ? formatRemovals(unreachableOwners, '--dead', address)
+      ? formatRemovals(unreachableOwners, '--dead --force', address)
       : `stop ${formatNodes(node, stranded)}, run the following, and then start empty nodes in their place: ${formatRemovals(lost, '--dead --force', address)}`;
   return `give up the writes that no other node has: ${steps}`;
 }

@@ -40,7 +40,10 @@ test('owners that cannot relearn their records are named, and are forced out at 
     advise([3], [2]) ?? '',
     /lost records .*: node 2 \(host2\); missing owners: node 3 .* stop node 2 .* 3 --dead --force --at host1 & .* 2 --dead --force --at host1$/,
   );
-  t.regex(advise([3], [2], [1, 2, 3, 4, 5]) ?? '', /has: orrery store remove-node 3 --dead --at host1$/);
+  t.regex(
+    advise([3], [2], [1, 2, 3, 4, 5]) ?? '',
+    /has: orrery store remove-node 3 --dead --force --at host1$/,
+  );
   t.regex(advise([], [1, 2]) ?? '', /cannot help each other.* 2 --dead --force --at host3$/);
   t.regex(advise([3], [1, 2]) ?? '', /restore that or a backup/);
 });

@@ -3,10 +3,13 @@ import type { Effects } from '../effect.ts';
 import { type Epoch, presentAndFutureOwners } from './epoch.ts';
 import type { OwnerReport } from './report-message.ts';
 
-/** An unchanged report is repeated after this many ring intervals. */
-const REPEAT_INTERVALS = 4;
-/** A report is forgotten after this many, since its sender may be down, or may run an earlier version now. */
-const LIFETIME_INTERVALS = 3 * REPEAT_INTERVALS;
+/** A report goes to all owners at once if a figure has changed by this share of the limit. */
+const NOTABLE_SHARE = 0.01;
+/** Otherwise each owner gets it once in a cycle of ring intervals, and this many get it in each interval. */
+const REPEATS_PER_INTERVAL = 4;
+const MIN_CYCLE_INTERVALS = 4;
+/** A report is forgotten after this many cycles, since its sender may be down, or may run an earlier version now. */
+const LIFETIME_CYCLES = 3;
 
 interface OwnerReportsOptions {
   readonly id: NodeId;
@@ -20,7 +23,8 @@ export class OwnerReports {
   readonly #options: OwnerReportsOptions;
   readonly #received = new Map<NodeId, { readonly report: OwnerReport; readonly interval: number }>();
   #interval = 0;
-  #lastSent = '';
+  /** The last report that all owners were sent, and the epoch of that time. */
+  #announced: { readonly report: OwnerReport; readonly epoch: number } | undefined;
 
   constructor(options: OwnerReportsOptions) {
     this.#options = options;
@@ -40,12 +44,19 @@ export class OwnerReports {
     const report = createReport();
     if (report === undefined) return;
     this.#interval += 1;
+    const others = presentAndFutureOwners(epoch).filter(({ id }) => id !== self);
+    const cycle = Math.max(MIN_CYCLE_INTERVALS, Math.ceil(others.length / REPEATS_PER_INTERVAL));
     for (const [node, { interval }] of this.#received)
-      if (this.#interval - interval > LIFETIME_INTERVALS) this.#received.delete(node);
-    const text = JSON.stringify(report);
-    if (text === this.#lastSent && this.#interval % REPEAT_INTERVALS !== 0) return;
-    this.#lastSent = text;
-    for (const { id } of presentAndFutureOwners(epoch))
-      if (id !== self && isUp(id)) effects.send(id, { kind: 'owner-report', report });
+      if (this.#interval - interval > LIFETIME_CYCLES * cycle) this.#received.delete(node);
+    const isNews = this.#announced?.epoch !== epoch.number || differsNotably(report, this.#announced.report);
+    if (isNews) this.#announced = { report, epoch: epoch.number };
+    for (const [index, { id }] of others.entries())
+      if ((isNews || index % cycle === this.#interval % cycle) && isUp(id))
+        effects.send(id, { kind: 'owner-report', report });
   }
+}
+
+function differsNotably(a: OwnerReport, b: OwnerReport): boolean {
+  const change = Math.max(Math.abs(a.usedBytes - b.usedBytes), Math.abs(a.liveBytes - b.liveBytes));
+  return a.isRelearning !== b.isRelearning || change >= NOTABLE_SHARE * a.limitBytes;
 }

@@ -44,4 +44,6 @@ export type OwnershipMessage =
   /** The ring leader asks an owner whether it has handed over all records that the pending change moves. */
   | { readonly kind: 'report'; readonly epoch: number }
   /** The reply to `report`. Sent only if the handover is complete. */
-  | { readonly kind: 'reported'; readonly epoch: number };
+  | { readonly kind: 'reported'; readonly epoch: number }
+  /** The same from an owner whose disk has lost entries. It has handed over only what is left. */
+  | { readonly kind: 'reported-partly'; readonly epoch: number };
