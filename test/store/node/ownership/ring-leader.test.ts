@@ -142,7 +142,7 @@ test('a request that is not repeated is dropped after eight rounds', (t) => {
 test('a change is completed when two of three old replicas of each range have sent their records', (t) => {
   const { leader, decide } = createLeader(PENDING);
   const outcomes = [1, 2, 3].map((id) => {
-    leader.recordHandOver(nodeId(id), 2);
+    leader.recordHandOver(nodeId(id), { kind: 'reported', epoch: 2 });
     return namesOf(decide()?.owners);
   });
   // With four owners, each range lacks one of them: two owners are not enough for the ranges of the other two.
@@ -164,7 +164,7 @@ test('cancelling the removal of an absent owner restarts its time-out', (t) => {
 
 test('records that an owner sent in an earlier epoch do not count in this one', (t) => {
   const { leader, decide } = createLeader(PENDING);
-  for (const id of [1, 2, 3, 4]) leader.recordHandOver(nodeId(id), 1);
+  for (const id of [1, 2, 3, 4]) leader.recordHandOver(nodeId(id), { kind: 'reported', epoch: 1 });
   t.is(decide(), undefined);
   t.deepEqual(leader.ownersHandingOver(PENDING).map(Number), [1, 2, 3, 4]);
 });
@@ -172,7 +172,7 @@ test('records that an owner sent in an earlier epoch do not count in this one', 
 test('a paused change is not completed', (t) => {
   const halted: Epoch = { ...PENDING, paused: true };
   const { leader, decide } = createLeader(halted);
-  for (const id of [1, 2, 3, 4]) leader.recordHandOver(nodeId(id), 2);
+  for (const id of [1, 2, 3, 4]) leader.recordHandOver(nodeId(id), { kind: 'reported', epoch: 2 });
   t.is(decide(), undefined);
 });
 
@@ -192,9 +192,9 @@ test('if fewer than two replicas of a range are left, all of them must send thei
   const epoch = epochOf(2, [1, 2, 3, 4], [1, 2]);
   const { leader, decide } = createLeader(epoch, { absent: [3, 4], requests: [lost(3), lost(4)] });
   t.deepEqual(leader.lostOwners(epoch), [nodeId(3), nodeId(4)]);
-  leader.recordHandOver(nodeId(1), 2);
+  leader.recordHandOver(nodeId(1), { kind: 'reported', epoch: 2 });
   t.is(decide(), undefined, 'n2 is left of some range');
-  leader.recordHandOver(nodeId(2), 2);
+  leader.recordHandOver(nodeId(2), { kind: 'reported', epoch: 2 });
   t.truthy(decide());
   t.true(leader.countEndangeredArcs(epoch, new Ring(plainMembers([1, 2, 3, 4]), 16)) > 0);
 });
