@@ -81,7 +81,9 @@ test.serial(
     for (const _ of [1, 2]) {
       [away, now] = [[], now + 60_000];
       t.deepEqual(await ring.addressesFor('k', 60_000), [SECOND, FIRST]);
+      t.deepEqual(ring.addressesForStream(), [FIRST, SECOND]);
       [away, now] = [[1], now + 60_000];
+      t.deepEqual(ring.addressesForStream(), [FIRST]);
       t.deepEqual(await ring.addressesFor('k', 60_000), [FIRST]);
     }
     t.deepEqual(asked, [FIRST, FIRST, FIRST, FIRST]);
