@@ -162,7 +162,7 @@ test('a node whose seeds do not reply waits, says so, and serves nothing before 
   // It joins as soon as a seed is up, with the replication factor of that cluster; a node without the token
   // cannot.
   const begun = new Running(['serve', '--listen', seed, '--replicas', '1', '--token', 't']);
-  await node.says('the cluster has another token');
+  await node.says('the cluster has a token, and this node has none');
   await begun.stop();
   const elsewhere = new Running(['serve', '--listen', seed, '--cluster', 'other']);
   await node.says("it belongs to the cluster 'other'");
