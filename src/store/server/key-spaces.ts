@@ -11,6 +11,7 @@ import type { Node } from '../node/node.ts';
 import { applyDecision, isTransient, KEY_CELLS, parseCell } from '../node/transactions/cell.ts';
 
 export const WARNING_HEADER = 'orrery-warning';
+const MAX_NAME_CHARACTERS = 64;
 
 /** Adds a warning to the response, unless it has one, or its headers are sent. Undefined adds none. */
 export type Warn = (warning: string | undefined) => void;
@@ -31,7 +32,7 @@ export class KeySpaces {
   /** Returns the warning for an ordinary key that is missing, if one is due. */
   explainMissingKey(key: string): string | undefined {
     if (!this.#hasTransactionKey(key)) return undefined;
-    const name = encodeURIComponent(key);
+    const name = formatName(key);
     return `the ordinary key /kv/${name} was missing, but the transaction key /txn/kv/${name} exists: they are separate, and only transactions and /txn/kv see that one`;
   }
 
@@ -39,7 +40,7 @@ export class KeySpaces {
   explainMissingTransactionKeys(keys: readonly string[]): string | undefined {
     const key = keys.find((candidate) => this.#getValue(candidate) !== null);
     if (key === undefined) return undefined;
-    const name = encodeURIComponent(key);
+    const name = formatName(key);
     return `the transaction key /txn/kv/${name} was missing, but the ordinary key /kv/${name} exists: they are separate, and transactions do not see that one`;
   }
 
@@ -62,6 +63,13 @@ export class KeySpaces {
     if (core === undefined || record === undefined) return null;
     return isExpired(record, core.wallClock.readUnconfirmed(this.#node.now)) ? null : record.value;
   }
+}
+
+/** A proxy refuses a response with long headers. A character takes at most twelve bytes here. */
+function formatName(key: string): string {
+  const characters = [...key];
+  const name = encodeURIComponent(characters.slice(0, MAX_NAME_CHARACTERS).join(''));
+  return characters.length > MAX_NAME_CHARACTERS ? `${name}...` : name;
 }
 
 /** Not `toReservedKey`, whose cache would be filled with names that are not used again. */

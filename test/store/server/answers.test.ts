@@ -214,3 +214,11 @@ test('a lease follows the operation timeout, --cache-ttl-ms shortens it, and its
     ['400+50', '30+10', '2000+250', '4000+500'],
   );
 });
+
+test.serial('the warning about the other key space fits the header buffer of a proxy', async (t) => {
+  const { send } = await open(t);
+  const name = '🔑'.repeat(256);
+  await send(`PUT /kv/${name}`, VALUE);
+  const { warning } = await send(`GET /txn/kv/${name}`);
+  t.true(warning !== null && warning.length < 2_000);
+});

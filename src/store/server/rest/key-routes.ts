@@ -15,8 +15,7 @@ import {
   queryParameter,
   textResponse,
 } from './openapi.ts';
-import { LEVELS, mayBeRepeated } from './parameters.ts';
-import { badRequest } from './problem.ts';
+import { LEVELS } from './parameters.ts';
 import { addWarning } from './reply.ts';
 import { HEADER_VALUES, headerParameter } from './request-headers.ts';
 import type { Route, RouteCall } from './route-table.ts';
@@ -152,10 +151,6 @@ export const KEY_ROUTES: Readonly<Record<string, Route<KeyContext>>> = {
         HEADER_VALUES.etags,
         'ETags of cached values; a match returns 304 without a body',
       ),
-      ...IDEMPOTENCY_HEADERS.map((header) => ({
-        ...header,
-        description: 'not needed: a read is safe to repeat',
-      })),
     ],
     responses: {
       200: {
@@ -275,23 +270,13 @@ export const KEY_ROUTES: Readonly<Record<string, Route<KeyContext>>> = {
       queryParameter('cursor', { type: 'string' }, '`cursor` of the previous page'),
       LEVEL_PARAMETER,
       { ...TIMEOUT_PARAMETER, description: 'deadline in milliseconds; one minute by default' },
-      ...IDEMPOTENCY_HEADERS.map((header) => ({
-        ...header,
-        description: 'only with Idempotency-Repeated: false; protects nothing',
-      })),
     ],
     responses: {
       200: jsonResponse('Deleted; `deleted` counts the keys', DELETED_KEYS_SCHEMA),
       400: BAD_REQUEST,
       503: jsonResponse('Keys may be left; send the request again', DELETED_KEYS_SCHEMA),
     },
-    handle: ({ requestQueue }, { request: { headers }, response, query }) => {
-      if (mayBeRepeated(headers))
-        throw badRequest(
-          'a deletion by prefix could happen twice, despite its Idempotency-Key: leave the header out',
-        );
-      return handleDeletePrefix(requestQueue, response, query);
-    },
+    handle: ({ requestQueue }, { response, query }) => handleDeletePrefix(requestQueue, response, query),
   },
   'GET /watch': {
     summary: 'Watch keys: their values, and then each change, as server-sent events',

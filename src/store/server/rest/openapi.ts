@@ -6,6 +6,8 @@ export interface HeaderValues {
   readonly pattern: RegExp;
   /** For the message of a refusal. */
   readonly allowed: string;
+  /** Another header, without which this one is refused. */
+  readonly needs?: string;
 }
 
 export interface ParameterDescription {

@@ -22,6 +22,8 @@ const NAMES = [
   'Record-Expires',
 ] as const;
 const NAME_BY_LOWER_CASE = new Map(NAMES.map((name) => [name.toLowerCase(), name]));
+/** Any other name with these is a misspelling. */
+const OUR_PREFIXES = /^(if|idempotency)-/;
 
 const ETAG_LIST = String.raw`(W/)?"[^"]*"([ \t]*,[ \t]*(W/)?"[^"]*")*`;
 
@@ -51,6 +53,21 @@ const REVALIDATION_RULES: HeaderRules = new Map([
   ['if-range', HEADER_VALUES.any],
 ]);
 
+/** A client may add these to every request. A read is safe to repeat, and a declared first attempt needs no protection. */
+const UNPROTECTED_RULES = {
+  read: [
+    ['idempotency-key', HEADER_VALUES.idempotencyKey],
+    ['idempotency-repeated', HEADER_VALUES.switch],
+  ],
+  write: [
+    ['idempotency-key', { ...HEADER_VALUES.idempotencyKey, needs: 'Idempotency-Repeated' }],
+    [
+      'idempotency-repeated',
+      { pattern: /^(0|false)$/i, allowed: 'false, since this request could happen twice' },
+    ],
+  ],
+} as const;
+
 export const headerParameter = (
   name: (typeof NAMES)[number],
   values: HeaderValues,
@@ -64,7 +81,9 @@ export const headerParameter = (
 });
 
 export function getHeaderRules(method: string, { parameters = [] }: Partial<RouteDescription>): HeaderRules {
-  const rules = new Map(isSafeMethod(method) ? REVALIDATION_RULES : []);
+  const rules = new Map<string, HeaderValues>(
+    isSafeMethod(method) ? [...REVALIDATION_RULES, ...UNPROTECTED_RULES.read] : UNPROTECTED_RULES.write,
+  );
   for (const { name, values } of parameters) if (values !== undefined) rules.set(name.toLowerCase(), values);
   return rules;
 }
@@ -79,10 +98,12 @@ export function checkHeaders(
   subject: string,
 ): void {
   for (const lowerCase in headers) {
-    const name = NAME_BY_LOWER_CASE.get(lowerCase);
+    const name = NAME_BY_LOWER_CASE.get(lowerCase) ?? (OUR_PREFIXES.test(lowerCase) ? lowerCase : undefined);
     if (name === undefined || headers[lowerCase] === undefined) continue;
     const [text, values] = [String(headers[lowerCase]), rules.get(lowerCase)];
     if (values === undefined) throw badRequest(`${subject} takes no ${name}: leave it out`);
+    if (values.needs !== undefined && headers[values.needs.toLowerCase()] === undefined)
+      throw badRequest(`${subject} could happen twice, despite its ${name}: leave the header out`);
     if (!values.pattern.test(text))
       throw badRequest(`${name} is ${text || 'empty'}; allowed: ${values.allowed}`);
   }

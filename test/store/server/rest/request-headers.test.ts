@@ -62,3 +62,16 @@ test('a value that a route does not understand is refused', (t) => {
       good,
     );
 });
+
+test('every route accepts a declared first attempt, and every read a retry', (t) => {
+  const [all, key] = [Object.keys(ROUTES).sort(), { 'idempotency-key': '12345678' }];
+  t.deepEqual(listAccepting({ ...key, 'idempotency-repeated': 'false' }), all);
+  for (const headers of [key, { ...key, 'idempotency-repeated': 'true' }]) {
+    t.true(all.every((name) => !name.startsWith('GET ') || accepts(name, headers)));
+    t.false(['DELETE /kv', 'PUT /locks/{name}'].some((name) => accepts(name, headers)));
+  }
+});
+
+test('a misspelt condition or idempotency header is refused', (t) => {
+  for (const name of ['if-matches', 'idempotency-repeat']) t.deepEqual(listAccepting({ [name]: '1' }), []);
+});
