@@ -149,7 +149,7 @@ const HANDING_OVER: readonly Mutant[] = [
   {
     name: 'old-owners-not-counted',
     file: `${OWNERSHIP}/ring-leader.ts`,
-    find: 'if (finishedReplicas.length < Math.min(this.#requiredReplicas(epoch), remainingReplicas.length))\n        return false;',
+    find: 'if (finishedReplicas.length < this.#requiredReplicas(epoch) && remainingReplicas.some(isMissing))\n        return false;',
     replace: '',
     breaks: 'a change is completed although some range has too few old replicas that know of it',
   },

@@ -123,8 +123,8 @@ export const EARLY_PURGE_MUTANTS: readonly Mutant[] = [
   {
     name: 'snapshot-without-dates',
     file: 'src/store/node/durability/tombstone-ages.ts',
-    find: '({ date, keys })',
-    replace: '({ date: date + 1_000_000, keys })',
+    find: 'return { date, keys:',
+    replace: 'return { date: date + 1_000_000, keys:',
     breaks: 'the age of a tombstone does not survive a restart',
   },
   {
@@ -151,8 +151,8 @@ export const EARLY_PURGE_MUTANTS: readonly Mutant[] = [
   {
     name: 'purges-not-handed-over',
     file: 'src/store/node/repair/purge-ledger.ts',
-    find: 'if (this.history.horizon === 0) return [];',
-    replace: 'if (this.history.horizon >= 0) return [];',
+    find: 'this.history === NO_PURGES',
+    replace: 'this.history.horizon >= NO_PURGES.horizon',
     breaks: 'a node becomes an owner before it knows of earlier purges',
   },
   {
@@ -168,5 +168,30 @@ export const EARLY_PURGE_MUTANTS: readonly Mutant[] = [
     find: 'hints.size + lostKeys.size === 0',
     replace: '0 * hints.size + lostKeys.size === 0',
     breaks: 'a tombstone is purged early although a hint still has its value',
+  },
+];
+
+/** Bugs by which an old copy of a disk brings back what was deleted and purged. */
+export const OLD_COPY_MUTANTS: readonly Mutant[] = [
+  {
+    name: 'old-value-kept',
+    file: 'src/store/node/durability/suspect-values.ts',
+    find: 'store.drop(key, effects);',
+    replace: '',
+    breaks: 'a recovering node keeps a value that no other replica has',
+  },
+  {
+    name: 'old-value-passed-on',
+    file: 'src/store/node/durability/suspect-values.ts',
+    find: '!this.#withholds(key)',
+    replace: 'true || !this.#withholds(key)',
+    breaks: 'a recovering node sends its values before it knows which are deleted',
+  },
+  {
+    name: 'old-hint-kept',
+    file: 'src/store/node/durability/suspect-values.ts',
+    find: "store.log.append({ kind: 'hint-over', owner, key, version }, effects);",
+    replace: '',
+    breaks: 'a recovering node delivers hints from before a purge',
   },
 ];

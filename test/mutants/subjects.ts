@@ -16,6 +16,7 @@ import { LATE_DUPLICATES, ONE_REPLICA_DOWN, STEADY_GROUP } from './hunts/client-
 import { DISK_ROT, REPEATED_POWER_CUTS } from './hunts/disk-hunts.ts';
 import {
   HINT_AFTER_EARLY_PURGE,
+  OLD_COPY_AFTER_PURGE,
   OWNER_CUT_OFF_FROM_PURGE,
   RESTARTS_BESIDE_TOMBSTONES,
   RETRIES_AFTER_EARLY_PURGE,
@@ -43,7 +44,13 @@ import { MEMBERSHIP_MUTANTS } from './membership-mutants.ts';
 import { FULL_RING_MUTANTS, MEMORY_MUTANTS } from './memory-mutants.ts';
 import type { Mutant } from './mutant.ts';
 import { OWNERSHIP_MUTANTS } from './ownership-mutants.ts';
-import { CLOCK_MUTANTS, EARLY_PURGE_MUTANTS, PURGE_MUTANTS, RETIREMENT_MUTANTS } from './purge-mutants.ts';
+import {
+  CLOCK_MUTANTS,
+  EARLY_PURGE_MUTANTS,
+  OLD_COPY_MUTANTS,
+  PURGE_MUTANTS,
+  RETIREMENT_MUTANTS,
+} from './purge-mutants.ts';
 import { REPAIR_MUTANTS } from './repair-mutants.ts';
 import { REPLICATION_MUTANTS } from './replication-mutants.ts';
 import { SWIM_MUTANTS } from './swim-mutants.ts';
@@ -136,6 +143,7 @@ export const SUBJECTS: readonly Subject[] = [
       readSwarmHunt('early-purges'),
     ],
   },
+  { mutants: OLD_COPY_MUTANTS, hunts: [OLD_COPY_AFTER_PURGE] },
   { mutants: RETIREMENT_MUTANTS, hunts: [readSwarmHunt('retired-promises')] },
   { mutants: CLOCK_MUTANTS, hunts: [readSwarmHunt('one-wrong-clock')] },
   { mutants: CLUSTER_ID_MUTANTS, hunts: [readSwarmHunt('two-clusters-stay-two')] },

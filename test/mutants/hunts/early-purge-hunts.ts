@@ -184,3 +184,39 @@ export const HINT_AFTER_EARLY_PURGE: Hunt = {
     });
   },
 };
+
+/** Host 3 gets back its disk from when the keys existed and it had hints. Their deletions are purged, and a node has joined. */
+export const OLD_COPY_AFTER_PURGE: Hunt = {
+  name: 'old copy after a purge',
+  build: (seed) => {
+    const requests = listKeys('job', 80).flatMap((key, index) => [
+      { at: 600 + 2 * index, by: 1, operation: { kind: 'put', key, value: 'job' } as const },
+      { at: 1_500 + 2 * index, by: 1, operation: { kind: 'delete', key } as const },
+    ]);
+    return buildScenario(seed, {
+      title: 'An old copy of a disk brings back nothing that was purged early',
+      hosts: 5,
+      starts: { 5: 3_500 },
+      join: true,
+      settings: {
+        evictAfterTicks: ticks(0),
+        maxMemoryBytes: 17_000,
+        minTombstoneTicks: ticks(500),
+        antiEntropyIntervalTicks: ticks(40),
+        bootLikeServer: true,
+      },
+      latency: LATENCY,
+      workload: undefined,
+      actions: [
+        ...toActions(requests),
+        { kind: 'crash', at: 100, hosts: only(4) },
+        { kind: 'restart', at: 900, hosts: only(4), disk: { kind: 'kept' } },
+        { kind: 'crash', at: 4_500, hosts: only(3) },
+        { kind: 'restart', at: 4_500, hosts: only(3), disk: { kind: 'older', ticks: 3_650 } },
+      ],
+      heal: 4_600,
+      convergeTicks: 1_500,
+      claims: holds('no-resurrection'),
+    });
+  },
+};

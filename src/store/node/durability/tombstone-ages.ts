@@ -2,19 +2,9 @@ import type { Key } from '../../../base/model/ids.ts';
 
 /** The tombstones between two dates of the log. */
 interface Batch {
-  /** Ascends with the log. */
-  readonly number: number;
   /** Infinity for the last batch, which no date follows yet. */
   date: number;
   size: number;
-}
-
-/** The dated tombstones as they were when a snapshot began. */
-export interface DatedTombstones {
-  /** Oldest first. */
-  readonly batches: readonly { readonly date: number; readonly keys: readonly Key[] }[];
-  /** Whether the key is among them, and has not changed since. */
-  readonly has: (key: Key) => boolean;
 }
 
 /**
@@ -24,9 +14,9 @@ export interface DatedTombstones {
 export class TombstoneAges {
   /** Oldest first. */
   readonly #batchByKey = new Map<Key, Batch>();
-  #undated: Batch = { number: 0, date: Infinity, size: 0 };
-  /** The number of dates that still apply to a tombstone. */
-  dateCount = 0;
+  /** The dated batches that are not empty, oldest first. */
+  readonly #dated = new Set<Batch>();
+  #undated: Batch = { date: Infinity, size: 0 };
   lastDate = 0;
 
   get isEmpty(): boolean {
@@ -35,6 +25,11 @@ export class TombstoneAges {
 
   get hasUndated(): boolean {
     return this.#undated.size > 0;
+  }
+
+  /** The number of dates that still apply to a tombstone. */
+  get dateCount(): number {
+    return this.#dated.size;
   }
 
   add(key: Key): void {
@@ -47,23 +42,23 @@ export class TombstoneAges {
     if (batch === undefined) return;
     this.#batchByKey.delete(key);
     batch.size -= 1;
-    if (batch.size === 0 && batch !== this.#undated) this.dateCount -= 1;
+    if (batch.size === 0) this.#dated.delete(batch);
   }
 
   clear(): void {
     this.#batchByKey.clear();
+    this.#dated.clear();
     this.#undated.size = 0;
-    this.dateCount = 0;
   }
 
   /** Records that all tombstones were stored by `date`. That corrects the dates of a clock that was ahead, too. */
   setDate(date: number): void {
-    if (date < this.lastDate)
-      for (const batch of this.#batchByKey.values()) batch.date = Math.min(batch.date, date);
+    if (date < this.lastDate) for (const batch of this.#dated) batch.date = Math.min(batch.date, date);
     this.lastDate = date;
+    if (!this.hasUndated) return;
     this.#undated.date = date;
-    if (this.hasUndated) this.dateCount += 1;
-    this.#undated = { number: this.#undated.number + 1, date: Infinity, size: 0 };
+    this.#dated.add(this.#undated);
+    this.#undated = { date: Infinity, size: 0 };
   }
 
   /** Yields the tombstones, oldest first. They may change between two of them. */
@@ -71,16 +66,14 @@ export class TombstoneAges {
     for (const [key, { date }] of this.#batchByKey) yield { key, date };
   }
 
-  freezeDated(): DatedTombstones {
-    const keysByBatch = new Map<Batch, Key[]>();
-    const undated = this.#undated;
-    for (const [key, batch] of this.#batchByKey) {
-      if (batch === undated) break;
-      keysByBatch.getOrInsertComputed(batch, () => []).push(key);
-    }
-    return {
-      batches: Array.from(keysByBatch, ([{ date }, keys]) => ({ date, keys })),
-      has: (key) => (this.#batchByKey.get(key)?.number ?? Infinity) < undated.number,
-    };
+  /** Returns the tombstones by date, oldest first, and then the undated ones. Nothing if none has a date. */
+  listBatches(): readonly { readonly date: number; readonly keys: readonly Key[] }[] {
+    if (this.#dated.size === 0) return [];
+    const keys = [...this.#batchByKey.keys()];
+    let end = 0;
+    return [...this.#dated, this.#undated].map(({ date, size }) => {
+      end += size;
+      return { date, keys: keys.slice(end - size, end) };
+    });
   }
 }

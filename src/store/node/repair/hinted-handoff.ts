@@ -1,7 +1,7 @@
 import type { Key, NodeId } from '../../../base/model/ids.ts';
 import type { StoredRecord } from '../../../base/model/record.ts';
 import { addTicks, type Tick } from '../../../base/model/time.ts';
-import { compareVersion, type KeyVersion } from '../../../base/model/version.ts';
+import { compareVersion, type KeyVersion, type Version } from '../../../base/model/version.ts';
 import { hasCapacity } from '../cache/cache-settings.ts';
 import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
@@ -35,6 +35,7 @@ export class HintedHandoff {
   readonly #log: WriteAheadLog;
   /** The total size of the hints that are not durable yet. */
   #pendingBytes = 0;
+  readonly #withholds: (version: Version) => boolean;
   #isScheduled = false;
   /** The last batch sent to each owner. */
   readonly #lastBatches = new Map<NodeId, { readonly size: number; readonly unconfirmedKeys: Set<Key> }>();
@@ -43,7 +44,10 @@ export class HintedHandoff {
     readonly settings: Settings;
     readonly view: RingView;
     readonly log: WriteAheadLog;
+    /** Whether a hint comes from an old disk, and may be older than a purge. */
+    readonly withholds: (version: Version) => boolean;
   }) {
+    this.#withholds = options.withholds;
     this.#settings = options.settings;
     this.#view = options.view;
     this.#log = options.log;
@@ -133,7 +137,7 @@ export class HintedHandoff {
     const records: StoredRecord[] = [];
     for (const hint of this.#log.state.hints.listByOwner(owner)) {
       if (records.length === batch.size) break;
-      if (this.#isExpired(hint, now)) continue;
+      if (this.#isExpired(hint, now) || this.#withholds(hint.record.version)) continue;
       records.push(hint.record);
       batch.unconfirmedKeys.add(hint.record.key);
     }

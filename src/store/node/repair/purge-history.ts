@@ -6,6 +6,8 @@ import { sliceOfKey } from './hash-tree.ts';
 export interface PurgeHistory {
   /** No owner has purged a tombstone that it stored after this date, other than that of a lock. 0 before any purge. */
   readonly horizon: number;
+  /** The highest version counter of a tombstone that is known to be purged. Unlike the floors, it outlasts epochs. */
+  readonly maxCounter: number;
   readonly erasure?: Erasure | undefined;
 }
 
@@ -19,14 +21,16 @@ export interface Erasure {
   readonly slices: readonly number[];
 }
 
-export const NO_PURGES: PurgeHistory = { horizon: 0, erasure: undefined };
+export const NO_PURGES: PurgeHistory = { horizon: 0, maxCounter: 0 };
 
 /** Returns `own` itself if `other` adds nothing to it. An erasure that has ended by `date` counts as none. */
 export function mergeHistories(own: PurgeHistory, other: PurgeHistory, date: number): PurgeHistory {
   const [a, b] = [own, other].map(({ erasure }) => (erasure && erasure.until > date ? erasure : undefined));
   const erasure = a === undefined || b === undefined ? (a ?? b) : mergeErasures(a, b);
-  if (other.horizon <= own.horizon && erasure === own.erasure) return own;
-  return { horizon: Math.max(own.horizon, other.horizon), erasure };
+  const horizon = Math.max(own.horizon, other.horizon);
+  const maxCounter = Math.max(own.maxCounter, other.maxCounter);
+  if (horizon === own.horizon && maxCounter === own.maxCounter && erasure === own.erasure) return own;
+  return { horizon, maxCounter, erasure };
 }
 
 function mergeErasures(own: Erasure, other: Erasure): Erasure {
@@ -40,14 +44,15 @@ function mergeErasures(own: Erasure, other: Erasure): Erasure {
 /** Returns the history that both include, apart from erasures that have ended. */
 export function intersectHistories(a: PurgeHistory, b: PurgeHistory): PurgeHistory {
   const horizon = Math.min(a.horizon, b.horizon);
-  if (a.erasure === undefined || b.erasure === undefined) return { horizon, erasure: undefined };
+  const maxCounter = Math.min(a.maxCounter, b.maxCounter);
+  if (a.erasure === undefined || b.erasure === undefined) return { horizon, maxCounter };
   const otherSlices = new Set(b.erasure.slices);
   const erasure = {
     until: Math.min(a.erasure.until, b.erasure.until),
     minCounter: Math.max(a.erasure.minCounter, b.erasure.minCounter),
     slices: a.erasure.slices.filter((slice) => otherSlices.has(slice)),
   };
-  return { horizon, erasure };
+  return { horizon, maxCounter, erasure };
 }
 
 /**

@@ -5,7 +5,7 @@ import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
-import { mergeHistories, type PurgeHistory } from './purge-history.ts';
+import { mergeHistories, NO_PURGES, type PurgeHistory } from './purge-history.ts';
 import { getShortestLife, roundUpDate } from './tombstone-life.ts';
 
 /**
@@ -50,7 +50,7 @@ export class PurgeLedger {
   onCompare(from: NodeId, history: PurgeHistory | undefined, date: number, effects: Effects): void {
     const { hintLifeTicks } = this.#settings;
     const horizon = hintLifeTicks === 0 ? 0 : roundUpDate(date - hintLifeTicks, this.#settings);
-    this.add(history ?? { horizon, erasure: undefined }, date, effects);
+    this.add(history ?? { horizon, maxCounter: 0 }, date, effects);
     this.#hasHeardOwner ||= this.#isOwner(from);
   }
 
@@ -67,7 +67,7 @@ export class PurgeLedger {
 
   /** Returns the joining nodes that may lack this node's history. */
   listUninformed(): readonly NodeId[] {
-    if (this.history.horizon === 0) return [];
+    if (this.history === NO_PURGES) return [];
     return this.#view.others.filter((node) => !this.#isOwner(node) && !this.#informedNodes.has(node));
   }
 

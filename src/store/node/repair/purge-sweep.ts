@@ -98,7 +98,7 @@ export class PurgeSweep {
   get announcement(): PurgeHistory {
     const slices = [...this.#erasedSlices].sort((a, b) => a - b);
     const erasure = { until: this.#erasedUntil, minCounter: this.#minErasedCounter, slices };
-    return { horizon: this.#horizon, erasure: slices.length === 0 ? undefined : erasure };
+    return { horizon: this.#horizon, maxCounter: 0, erasure: slices.length === 0 ? undefined : erasure };
   }
 }
 

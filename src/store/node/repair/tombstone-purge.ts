@@ -52,7 +52,8 @@ export class TombstonePurge {
   readonly #lockSeenAt = new Map<Key, Tick>();
   /** Tombstones of locks that get their timestamp at the next call to `onTimer`. */
   readonly #newLocks = new Set<Key>();
-  #firstTimerAt: Tick | undefined;
+  /** Since when this process has run without a leap of its date, and the offset of that date. */
+  #steadySince: { readonly at: Tick; readonly offset: number } | undefined;
   /** The date that this process has logged last. */
   #loggedDate = 0;
   /** The memory that early purges are still to free. */
@@ -85,15 +86,16 @@ export class TombstonePurge {
   /** Dates the new tombstones, and begins a sweep over the old ones. */
   onTimer(now: Tick, effects: Effects): void {
     const { store, wall } = this.#parts;
-    this.#firstTimerAt ??= now;
+    const leap = wall.offset - (this.#steadySince?.offset ?? -Infinity);
+    if (leap >= getDatingInterval(this.#settings)) this.#steadySince = { at: now, offset: wall.offset };
     // A `hintLifeTicks` of 0 turns purging off, along with hints.
     if (this.#settings.hintLifeTicks === 0 || wall.isSuspect) return;
     for (const key of this.#newLocks) this.#lockSeenAt.set(key, now);
     this.#newLocks.clear();
     if (this.#lockSeenAt.size > 0) this.#purgeLocks(now, effects);
     this.#debtBytes = this.#ages.isEmpty ? 0 : getExcessBytes(store.bytes, this.#debtBytes, this.#settings);
-    if (this.#ages.isEmpty) return;
-    if (wall.status === 'confirmed') this.#logDate(wall.readUnconfirmed(now), effects);
+    if (this.#ages.isEmpty || wall.status !== 'confirmed') return;
+    this.#logDate(wall.read(now), effects);
     if (this.#rest !== undefined) return;
     this.#rest = { tombstones: this.#ages.listOldestFirst(), excessBytes: this.#debtBytes };
     this.continueSweep(now, effects);
@@ -114,8 +116,9 @@ export class TombstonePurge {
     const rest = this.#rest;
     this.#rest = undefined;
     // Without this, an announcement would end watches although nothing can be purged.
-    if (rest === undefined || wall.isSuspect || (this.#settings.purgeCompares && !isSettled())) return;
-    const date = wall.readUnconfirmed(now);
+    if (rest === undefined || (this.#settings.purgeCompares && !isSettled()) || wall.status !== 'confirmed')
+      return;
+    const date = wall.read(now);
     const state = { date, history: ledger.history, excessBytes: rest.excessBytes };
     const sweep = new PurgeSweep(this.#settings, state, this.#findPermit(now));
     const purged: StoredRecord[] = [];
@@ -129,21 +132,21 @@ export class TombstonePurge {
         purged.push(record);
     }
     ledger.add(sweep.announcement, date, effects);
-    this.#purge(purged, effects);
+    this.#purge(purged, now, effects);
     for (const record of purged) this.#debtBytes -= estimateBytes(record);
     if (keysLeft > 0) return;
     this.#rest = { ...rest, excessBytes: sweep.excessBytes };
     effects.setTimer(TIMERS.purge, ticks(1));
   }
 
-  /** A date from before this process says nothing about the writes that were in flight meanwhile. */
+  /** A date from before this process, or before a leap, says nothing about the writes that were in flight meanwhile. */
   #findPermit(now: Tick): PurgePermit | undefined {
     const { ledger, wall } = this.#parts;
     const comparisons = this.#summarizeComparisons(now);
     if (comparisons === undefined) return undefined;
     const { startedAt, results, differs } = comparisons;
     const settlingTicks = this.#getSettlingTicks(results.length);
-    if (startedAt - (this.#firstTimerAt ?? now) < settlingTicks) return undefined;
+    if (startedAt - (this.#steadySince?.at ?? now) < settlingTicks) return undefined;
     const histories = results.flatMap(({ history }) => history ?? []);
     return {
       comparedAt: wall.readUnconfirmed(startedAt),
@@ -164,7 +167,7 @@ export class TombstonePurge {
       const record = this.#getIdleRecord(key);
       if (record !== undefined && !comparisons.differs(sliceOfKey(key))) purged.push(record);
     }
-    this.#purge(purged, effects);
+    this.#purge(purged, now, effects);
   }
 
   /** Returns undefined unless this node and all members are settled. A node that is alone has compared just now. */
@@ -195,8 +198,10 @@ export class TombstonePurge {
   }
 
   /** Removes the tombstones, and raises the floors of their slices: the versions up to which records are refused. */
-  #purge(tombstones: readonly StoredRecord[], effects: Effects): void {
-    const { store, floors } = this.#parts;
+  #purge(tombstones: readonly StoredRecord[], now: Tick, effects: Effects): void {
+    const { store, floors, ledger, wall } = this.#parts;
+    const maxCounter = tombstones.reduce((max, { version }) => Math.max(max, version.counter), 0);
+    ledger.add({ horizon: 0, maxCounter }, wall.read(now), effects);
     for (const [slice, records] of Map.groupBy(tombstones, ({ key }) => sliceOfKey(key))) {
       const floor = records
         .map(({ version }) => version)

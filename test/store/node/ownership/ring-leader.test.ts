@@ -181,7 +181,9 @@ test('a change is not completed while one range lacks replicas that have sent th
   const epoch = epochOf(2, group, [...group, 9]);
   const { leader, decide } = createLeader(epoch);
   const report = (ids: readonly number[]) =>
-    ids.map((id): NodeId => nodeId(id)).map((id) => leader.recordHandOver(id, 2));
+    ids
+      .map((id): NodeId => nodeId(id))
+      .map((id) => leader.recordHandOver(id, { kind: 'reported', epoch: 2 }));
   report([1, 2, 3, 4, 5]);
   t.is(decide(), undefined, 'some key has two of 6, 7 and 8 for replicas');
   report([6, 7]);

@@ -1,0 +1,73 @@
+import type { Key, NodeId } from '../../../base/model/ids.ts';
+import type { KeyVersion, Version } from '../../../base/model/version.ts';
+import type { CoreMessageOf } from '../core/message.ts';
+import type { Effects } from '../effect.ts';
+import type { PurgeLedger } from '../repair/purge-ledger.ts';
+import type { RecordStore } from '../replication/record-store.ts';
+import type { RingView } from '../ring/ring-view.ts';
+
+/**
+ * The values and hints of a disk that has lost entries, such as an old copy. They may have been deleted and purged since,
+ * and a new epoch has voided the floors that would refuse them. So a value is not passed on before an intact peer has
+ * listed its key. It is dropped if an intact replica lacks it, and it is no newer than all that was purged.
+ *
+ * Dropping is safe for an acknowledged write too: the node answers for no key until it has relearned the keys of all peers.
+ */
+export class SuspectValues {
+  readonly #view: RingView;
+  readonly #store: RecordStore;
+  readonly #ledger: PurgeLedger;
+  /** The keys with a value that no peer has listed. */
+  readonly #unlisted = new Set<Key>();
+  /** The intact peers that have listed all their keys, and have sent their purge history. */
+  readonly #witnesses = new Set<NodeId>();
+
+  constructor(view: RingView, store: RecordStore, ledger: PurgeLedger) {
+    this.#view = view;
+    this.#store = store;
+    this.#ledger = ledger;
+    for (const { key, value } of store.durableRecords()) if (value !== null) this.#unlisted.add(key);
+  }
+
+  addListed(entries: readonly KeyVersion[]): void {
+    for (const { key } of entries) this.#unlisted.delete(key);
+  }
+
+  mayBePurged({ counter }: Version): boolean {
+    return this.#witnesses.size === 0 || counter <= this.#ledger.history.maxCounter;
+  }
+
+  /** Returns a peer's request for records without those that must not be passed on yet. The peer asks again. */
+  filterWanted(message: CoreMessageOf<'offered'>): CoreMessageOf<'offered'> {
+    return { ...message, wanted: message.wanted.filter(({ key }) => !this.#withholds(key)) };
+  }
+
+  /** Without another replica that is up, nobody could clear the value, and the removal of lost owners must still end. */
+  #withholds(key: Key): boolean {
+    const version = this.#unlisted.has(key) ? this.#store.getDurable(key)?.version : undefined;
+    if (version === undefined || !this.mayBePurged(version)) return false;
+    const view = this.#view;
+    return view.getCurrentReplicas(key).some((replica) => replica !== view.self && view.isUp(replica));
+  }
+
+  /** Drops what the peer shows to be deleted. */
+  addWitness(peer: NodeId, effects: Effects): void {
+    if (this.#witnesses.has(peer)) return;
+    this.#witnesses.add(peer);
+    const store = this.#store;
+    for (const key of this.#unlisted) {
+      const record = store.getDurable(key);
+      if (record === undefined || store.getNewest(key) !== record || !this.mayBePurged(record.version))
+        continue;
+      if (!this.#view.getCurrentReplicas(key).includes(peer)) continue;
+      effects.note({ kind: 'value-refuted', key, version: record.version });
+      store.drop(key, effects);
+    }
+    for (const { owner, record } of [...store.log.state.hints]) {
+      const { key, version } = record;
+      if (!this.mayBePurged(version)) continue;
+      effects.note({ kind: 'hint-dropped', owner, key, reason: 'expired' });
+      store.log.append({ kind: 'hint-over', owner, key, version }, effects);
+    }
+  }
+}
