@@ -27,14 +27,13 @@ export class PeerRequests {
 
   /**
    * Returns the request's `Authorization` header. In place of a valid proof, that has the token which was proved.
-   * A proof holds for one request with one method.
+   * @param method what the request does. A proof holds for one method, so that a forwarded read cannot write.
    * @throws Problem with the challenge, for a valid knock
    */
-  resolveAuthorization({
-    method = '',
-    headers: { authorization },
-    socket,
-  }: IncomingMessage): string | undefined {
+  resolveAuthorization(
+    { headers: { authorization }, socket }: IncomingMessage,
+    method: string,
+  ): string | undefined {
     if (authorization?.startsWith(KNOCK_PREFIX)) this.#challenge(authorization, socket);
     if (!authorization?.startsWith(PROOF_PREFIX)) return authorization;
     const session = this.#sessions.get(socket);
