@@ -112,4 +112,11 @@ export const FULL_RING_MUTANTS: readonly Mutant[] = [
     breaks:
       'an absent owner with the only copy of a write is removed, since an owner that has lost it counts as finished',
   },
+  {
+    name: 'promise-blocks-handover',
+    file: 'src/store/node/replication/guarded-replica.ts',
+    find: 'if (this.#awaitsKeyWithoutQuorum(record.key))',
+    replace: 'if (this.#awaitsKeyWithoutQuorum(record.key) && false)',
+    breaks: 'a new replica waits for a ballot that needs the lost node',
+  },
 ];

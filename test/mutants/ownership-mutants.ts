@@ -156,7 +156,7 @@ const HANDING_OVER: readonly Mutant[] = [
   {
     name: 'last-one-not-waited-for',
     file: `${OWNERSHIP}/ring-leader.ts`,
-    find: 'if (finishedReplicas.length < Math.min(this.#requiredReplicas(epoch), remainingReplicas.length))\n        return false;',
+    find: 'if (finishedReplicas.length < this.#requiredReplicas(epoch) && remainingReplicas.some(isMissing))\n        return false;',
     replace:
       'if (finishedReplicas.length + Math.min(this.#settings.replicas, ring.size) - remainingReplicas.length < this.#requiredReplicas(epoch)) return false;',
     breaks: 'replicas that were declared lost count as handed over, so the remaining ones need not hand over',
@@ -192,15 +192,15 @@ const HANDING_OVER: readonly Mutant[] = [
   {
     name: 'late-report-counts',
     file: `${OWNERSHIP}/ownership.ts`,
-    find: 'if (message.epoch === epochNumber) this.#leader.recordHandOver(from, epochNumber);',
-    replace: 'this.#leader.recordHandOver(from, epochNumber);',
+    find: 'if (message.epoch === epochNumber) this.#leader.recordHandOver(from, message);',
+    replace: 'this.#leader.recordHandOver(from, message);',
     breaks: 'a late report of the previous change counts for the present one',
   },
   {
     name: 'reports-of-the-change-before',
     file: `${OWNERSHIP}/ring-leader.ts`,
-    find: 'if (this.#handoverEpoch !== epochNumber) this.#finishedOwners.clear();',
-    replace: '',
+    find: 'if (this.#handoverEpoch !== epoch)\n',
+    replace: 'if (false)\n',
     breaks: 'an owner that has handed over once counts in every later change',
   },
   {

@@ -210,6 +210,7 @@ export const SUBJECTS: readonly Subject[] = [
       readHunt('full rings'),
       readTestcaseHunt('regression', 'relearning-outlasts-a-removed-owner'),
       readTestcaseHunt('regression', 'a-removal-waits-for-the-only-copy'),
+      readTestcaseHunt('regression', 'a-promise-blocks-no-removal'),
     ],
   },
   { mutants: LISTING_MUTANTS, hunts: [readHunt('half stored writes'), readSwarmHunt('listings')] },

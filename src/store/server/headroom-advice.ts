@@ -3,7 +3,7 @@ import type { NodeId } from '../../base/model/ids.ts';
 import type { Node } from '../node/node.ts';
 import type { Shortage } from '../node/ownership/headroom.ts';
 
-const REMEDY = 'add a node, delete keys, or restart nodes with a higher --max-memory';
+const REMEDY = 'add a node, restart nodes with a higher --max-memory, or delete large values';
 
 /** The part of `LiveNode` that the advice reads. */
 interface RingMember {

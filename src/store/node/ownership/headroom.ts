@@ -6,7 +6,7 @@ import { CEILING_SHARE, FULL_SHARE, hasRoomForHandover } from '../memory-policy.
 import type { Epoch, Owner } from './epoch.ts';
 import type { MemoryFigures, OwnerReport } from './report-message.ts';
 
-/** How full of live data a removal may leave an owner. One that nobody has asked for must leave room for writes. */
+/** How full of live data a removal may leave an owner. One that nobody has asked for must leave room for writes, as long as there is any. */
 const MAX_LIVE_SHARES = { automatic: 0.9, 'by-hand': FULL_SHARE };
 /** A change counts as stuck after this many ring intervals, in which the reports of all owners arrive. */
 const STUCK_INTERVALS = 8;
@@ -58,6 +58,9 @@ export class Headroom {
     const reportedShare = sum((id) => sharesBefore.get(id));
     // A node of 0.14.0 stops a handover at its limit, whatever fills it.
     const hasTombstones = this.#hasSilentOwner(target);
+    const maxLiveShare = reporters.some(({ id }) => isFull(findReport(id)))
+      ? FULL_SHARE
+      : MAX_LIVE_SHARES[removal];
     for (const { id: node } of target) {
       const report = findReport(node);
       const [before, after] = [sharesBefore.get(node) ?? 0, sharesAfter.get(node) ?? 0];
@@ -72,8 +75,7 @@ export class Headroom {
         return { node, neededBytes, allowedBytes, limitBytes, hasTombstones: figure === 'usedBytes' };
       };
       const shortage =
-        check(hasTombstones ? 'usedBytes' : 'liveBytes', MAX_LIVE_SHARES[removal]) ??
-        check('usedBytes', CEILING_SHARE);
+        check(hasTombstones ? 'usedBytes' : 'liveBytes', maxLiveShare) ?? check('usedBytes', CEILING_SHARE);
       if (shortage !== undefined) return shortage;
     }
     return undefined;
@@ -101,7 +103,7 @@ export class Headroom {
     return target.find(({ id }) => {
       const report = this.#options.findReport(id);
       if (report === undefined) return false;
-      return mayHideBlock ? report.usedBytes >= FULL_SHARE * report.limitBytes : !hasRoomForHandover(report);
+      return mayHideBlock ? isFull(report) : !hasRoomForHandover(report);
     })?.id;
   }
 
@@ -123,4 +125,8 @@ export class Headroom {
     this.#shares.put(name, shares, 0);
     return shares;
   }
+}
+
+function isFull(report: OwnerReport | undefined): boolean {
+  return report !== undefined && report.usedBytes >= FULL_SHARE * report.limitBytes;
 }

@@ -102,6 +102,11 @@ export class ClusterReplica extends Replica {
     return blocked;
   }
 
+  /** Stores a record that `onStore` has returned. Its sender offers it again, and is then told that it is held. */
+  storeBlocked(record: StoredRecord, effects: Effects): void {
+    if (this.lacks(record)) this.store.putDespitePromise(record, effects);
+  }
+
   /** Also adopts offered promises and floors. A promise without a record is listed as held. */
   override onOffer(
     from: NodeId,

@@ -10,6 +10,7 @@ import type { Relearning } from '../durability/relearning.ts';
 import type { RelearningSource } from '../durability/relearning-source.ts';
 import type { Effects } from '../effect.ts';
 import type { Ownership } from '../ownership/ownership.ts';
+import type { RingView } from '../ring/ring-view.ts';
 import type { ClusterReplica } from './cluster-replica.ts';
 import type { ConsensusRegister } from './consensus-register.ts';
 import type { RecentReplies } from './recent-replies.ts';
@@ -19,6 +20,7 @@ interface Guards {
   readonly id: NodeId;
   readonly incarnation: number;
   readonly now: () => Tick;
+  readonly view: RingView;
   readonly replies: RecentReplies;
   readonly relearning: Relearning;
   readonly relearningSource: RelearningSource;
@@ -73,15 +75,23 @@ export class GuardedReplica implements ReplicaRole {
     );
     // After a read repair, the coordinator of the read runs the consensus round itself.
     if (message.request !== undefined) return;
-    // A node that has lost entries cannot tell a purged value.
-    for (const record of blocked)
-      consensus.repropose(
-        record.key,
-        now(),
-        effects,
-        undefined,
-        relearning.canAnswerForAll ? record : undefined,
-      );
+    for (const record of blocked) {
+      // A node that has lost entries cannot tell a purged value.
+      const offered = relearning.canAnswerForAll ? record : undefined;
+      if (this.#awaitsKeyWithoutQuorum(record.key)) this.#replica.storeBlocked(record, effects);
+      else consensus.repropose(record.key, now(), effects, undefined, offered);
+    }
+  }
+
+  /**
+   * Whether this node is only a future replica of a key for which no ballot can succeed until the change has ended. It may
+   * store a record below its promise, as if the record had been handed over first.
+   */
+  #awaitsKeyWithoutQuorum(key: Key): boolean {
+    const { id, view } = this.#guards;
+    const replicas = view.getCurrentReplicas(key);
+    if (view.epoch?.target === undefined || replicas.includes(id)) return false;
+    return replicas.filter((replica) => view.isUp(replica)).length < view.countNeeded('majority');
   }
 
   onOffer(from: NodeId, message: CoreMessageOf<'offer'>, now: Tick, effects: Effects): void {

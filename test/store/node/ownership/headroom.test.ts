@@ -31,6 +31,10 @@ const REMOVALS: Readonly<Record<string, Removal>> = {
     by: 'by-hand',
     overfills: undefined,
   },
+  'so may the leader, once deleted keys have filled them anyway': {
+    reports: repeat(3, report(69, 96)),
+    overfills: undefined,
+  },
   'an operator may not fill them': { reports: repeat(3, report(80)), by: 'by-hand', overfills: 1 },
   'nodes that gain no key are never too full': { reports: repeat(2, report(100)), overfills: undefined },
   'each owner is judged by its own limit': {

@@ -26,7 +26,7 @@ import { type OfferPlan, planOffersAfterChange } from './plan-offers.ts';
  * the time of a step nor the memory for offers grows with their number.
  *
  * Invariant: a node that is no longer a replica drops its copy only after all current replicas have confirmed
- * having that version or a newer one.
+ * having that version or a newer one. A subclass may excuse some (`listExcused`).
  */
 export class Stabilizer {
   protected readonly self: NodeId;
