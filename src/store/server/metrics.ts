@@ -89,6 +89,11 @@ export class Metrics {
       'Approximate memory of the data; limited by --max-memory.',
       () => getSize()?.bytes ?? 0,
     );
+    this.#addGauge(
+      'orrery_live_bytes',
+      'The part of that memory that no purge of deleted keys will free.',
+      () => node.core?.memory.figures.liveBytes ?? 0,
+    );
     this.#addGauge('orrery_data_limit_bytes', 'Limit of that memory.', () => memory.limitBytes);
     this.#addGauge('orrery_copies', 'Cached records.', () => node.core?.cachedRecordCount ?? 0);
     this.#addGauge(

@@ -39,7 +39,9 @@ export function logNote(note: Note, log: Log, node: NodeId, duplicateAddress: st
     case 'claim-refused':
       return log.warn(
         note,
-        note.because === 'taken' ? formatDuplicateNode(node, duplicateAddress) : formatOutdatedDisk(node),
+        note.because === 'taken'
+          ? `waiting for an earlier process to time out. If this takes over a minute, ${formatDuplicateNode(node, duplicateAddress)}`
+          : formatOutdatedDisk(node),
       );
     case 'epoch-adopted':
       return logOwners(note, log);

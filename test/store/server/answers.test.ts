@@ -67,7 +67,10 @@ test.serial('a request with a header that it cannot use is refused, and changes 
     ['GET /setKey?key=tea&value=2', { 'if-none-match': '*' }],
   ] as const;
   for (const [line, headers] of refused) t.is((await send(line, undefined, headers)).status, 400, line);
+  for (const line of ['DELETE /kv/tea', 'DELETE /kv?prefix=te', 'DELETE /txn/kv/tea'])
+    t.is((await send(line, { etag: '"a"' })).status, 400, line);
   t.like(await send('GET /kv/tea'), { body: VALUE });
+  t.is((await send('DELETE /kv/tea', {})).status, 200);
   t.is((await send('POST /locks/a', { holder: 'ann' }, once(false))).status, 200);
   const { rev } = (await send('PUT /txn/kv/a', VALUE)).body;
   t.is((await send('GET /txn/kv/a', undefined, { 'if-none-match': `W/"${rev}"` })).status, 304);

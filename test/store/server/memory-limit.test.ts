@@ -61,6 +61,19 @@ test('a node without memory refuses only writes that add data, and restarts with
   t.is((await put(url('new'))).status, 200);
 });
 
+test.serial('a node that deleted keys have filled says that waiting helps', async (t) => {
+  const { address, node } = await openLoneServer(t, { maxMemory: '1MB' });
+  await until('a ready node', async () => node.unreadyReason === undefined || undefined);
+  const url = (index: number) => `http://${address}/kv/${'k'.repeat(900)}${index}`;
+  for (let index = 0; (await send('PUT', url(index), '{"value":1}')).status === 200; index += 1)
+    await send('DELETE', url(index));
+  const { body } = await send('GET', `http://${address}/ready`);
+  t.regex(
+    body,
+    /Live keys take only 0 % of the limit, and deleted ones are purged once they are 10 minutes old/,
+  );
+});
+
 test('every node refuses a write that a full replica would have to store', async (t) => {
   const cluster = await TestCluster.start(3, ['--storage', 'memory', '--max-memory', '4MB']);
   t.teardown(() => cluster.stop());

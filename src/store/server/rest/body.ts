@@ -38,6 +38,14 @@ export async function skipBody(request: IncomingMessage): Promise<void> {
   await once(request.resume(), 'end').catch(() => Promise.reject(createIncompleteProblem()));
 }
 
+/** Throws `Problem` for a body that may hold a condition. Some HTTP libraries send `{}` or `null` by themselves. */
+export async function refuseBodyOfDelete(request: IncomingMessage): Promise<void> {
+  if (!/^(\{\s*\}|null|"")?$/.test((await readBody(request, ADMIN_BODY_LIMIT)).trim()))
+    throw badRequest(
+      'this DELETE takes no body; nothing was changed: put a condition into the header If-Match',
+    );
+}
+
 /** Returns one field of the JSON body of an admin request. Throws `Problem` if the body is not JSON. */
 export async function readBodyField(request: IncomingMessage, name: string): Promise<unknown> {
   const body = parseJson(await readBody(request, ADMIN_BODY_LIMIT));
