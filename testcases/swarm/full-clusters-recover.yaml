@@ -12,6 +12,8 @@ faults:
   - { at: 400, restart: random, disk: lost }
   - { at: 2900, crash: n4 }
   - { at: 5200, operation: { put: later, value: x, by: n1, answer: ok } }
+  - { at: 5200, operation: { put: later-2, value: x, by: n2, answer: ok } }
+  - { at: 5200, operation: { put: later-3, value: x, by: n3, answer: ok } }
 heal: { at: 3000, play: false }
 end: 5450
 expect: { expected-answers: holds, agreed-ring: holds, acknowledged-writes: holds, no-resurrection: holds }
