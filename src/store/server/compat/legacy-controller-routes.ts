@@ -85,6 +85,7 @@ function writeKey(pool: WorkerPool, key: string, value: string): Promise<HttpRep
   return pool.requestChange(
     `/setKey?key=${encodeURIComponent(key)}&value=${encodeURIComponent(value)}`,
     'GET',
+    { effectiveMethod: 'PUT' },
   );
 }
 
