@@ -171,7 +171,8 @@ export const WRITES_BESIDE_TOMBSTONE: Hunt = {
     return buildScenario(seed, {
       title: 'a purge takes no write with it that began before all knew of the deletion',
       hosts: MANY_HOSTS,
-      settings: { ...PURGES, antiEntropyIntervalTicks: ticks(150) },
+      // A purge needs two cycles of comparisons, and only short ones end just as the slow writes arrive.
+      settings: { ...PURGES, antiEntropyIntervalTicks: ticks(seed % 2 === 0 ? 150 : 25) },
       latency: UNIFORM,
       workload: undefined,
       actions: [
