@@ -193,7 +193,7 @@ const HANDING_OVER: readonly Mutant[] = [
     name: 'late-report-counts',
     file: `${OWNERSHIP}/ownership.ts`,
     find: 'if (message.epoch === epochNumber) this.#leader.recordHandOver(from, message);',
-    replace: 'this.#leader.recordHandOver(from, message);',
+    replace: 'this.#leader.recordHandOver(from, { ...message, epoch: epochNumber });',
     breaks: 'a late report of the previous change counts for the present one',
   },
   {
