@@ -165,8 +165,8 @@ export const EARLY_PURGE_MUTANTS: readonly Mutant[] = [
   {
     name: 'purged-beside-hint',
     file: 'src/store/node/repair/anti-entropy.ts',
-    find: 'hints.size + lostKeys.size === 0',
-    replace: '0 * hints.size + lostKeys.size === 0',
+    find: 'hints.size > 0 && this.#settings.purgeFloor',
+    replace: 'hints.size < 0 && this.#settings.purgeFloor',
     breaks: 'a tombstone is purged early although a hint still has its value',
   },
 ];

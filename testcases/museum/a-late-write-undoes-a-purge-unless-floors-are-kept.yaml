@@ -5,7 +5,7 @@ why: >-
 source: Scylla issue 23712, Potential data resurrection with tombstone_gc=repair and HH, 2025
 seed: 41
 cluster: { nodes: 5, tokens: 64 }
-settings: { removeAfterTicks: 1000000, suspectAfterTicks: 1000000, hintLifeTicks: 300 }
+settings: { removeAfterTicks: 1000000, suspectAfterTicks: 1000000, hintLifeTicks: 400 }
 faults:
   - { at: 405, packet: { from: n2, to: n4, sent: 410, late: 1300 } }
   - { at: 410, operation: { put: plum, value: red, by: n2 } }

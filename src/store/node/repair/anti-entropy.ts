@@ -341,7 +341,9 @@ export class AntiEntropy {
   /** Whether this node may purge: all nodes are present, and it has nothing to send, to deliver or to recover. */
   get #isSettled(): boolean {
     const { hints, lostKeys } = this.#log.state;
-    return this.#fullMembership.isComplete && this.#stabilizer.isIdle && hints.size + lostKeys.size === 0;
+    // `purgeFloor` is off only to show how an old record returns, so it turns off this defence too.
+    if (hints.size > 0 && this.#settings.purgeFloor) return false;
+    return this.#fullMembership.isComplete && this.#stabilizer.isIdle && lostKeys.size === 0;
   }
 
   /** Returns the comparison results, or undefined if some member has none yet. */
