@@ -55,7 +55,7 @@ export const PURGE_MUTANTS: readonly Mutant[] = [
   {
     name: 'always-settled',
     file: 'src/store/node/repair/anti-entropy.ts',
-    find: 'return this.#fullMembership.isComplete && this.#stabilizer.isIdle && hints.size + lostKeys.size === 0;',
+    find: 'return this.#fullMembership.isComplete && this.#stabilizer.isIdle && lostKeys.size === 0;',
     replace: 'return true;',
     breaks:
       'a node counts as settled although a member is absent, or it has records to send or has lost some',

@@ -1,5 +1,6 @@
 title: With two replicas, a refused compare-and-set does not block the removal of a lost node
 why: Its promise keeps the record out of the new replica, and no ballot can end that without the lost one
+source: Lamport, Paxos Made Simple, 2001
 seed: 1
 cluster: { nodes: 3, replicas: 2 }
 settings: { evictAfterTicks: 500, bootLikeServer: on, retireIntervalTicks: 250 }
