@@ -2,6 +2,7 @@ title: An absent owner that may have the only copy of a write is not removed aut
 why: >-
   Nodes 2 and 3 acknowledge writes that node 4 misses. Node 2 then loses them with its disk, so its handover proves nothing,
   and the removal of node 3 must wait for that node or for an operator
+source: Ceph, unfound objects and ceph osd lost
 seed: 1
 cluster: { nodes: 5 }
 settings: { evictAfterTicks: 1000, bootLikeServer: on, hintLifeTicks: 0, antiEntropyIntervalTicks: 0 }

@@ -1,5 +1,6 @@
 title: An old copy of a disk brings back no value that was purged before the ring changed
 why: The change voids the purge floors, so the node itself must hold back and drop what no other replica lists
+source: Apache Cassandra, gc_grace_seconds and zombie data
 seed: 1
 cluster: { nodes: 4 }
 settings: { hintLifeTicks: 500, antiEntropyIntervalTicks: 60, bootLikeServer: on }

@@ -1,5 +1,6 @@
 title: A node that relearns its records serves again once an absent owner has been removed
 why: The lists that its peers sent before the removal name that owner, and must not make the node wait for it
+source: Ceph, unfound objects and ceph osd lost
 seed: 1
 cluster: { nodes: 5 }
 settings: { evictAfterTicks: 1000, bootLikeServer: on }
