@@ -38,7 +38,7 @@ export const CHECKER_MEANINGS = {
   idempotency:
     'a write that is repeated under its idempotency key is neither applied again nor refused, and no attempt is applied after a refusal',
   'memory-limit':
-    'with the setting maxMemoryBytes, the data of a node never passes that limit by more than its reserve, or by more than half in a run that changes the ring',
+    'with the setting maxMemoryBytes, the data of a node never passes that limit by more than its reserve, or by more than half after a change of the ring',
   'complete-listings':
     'a page of keys is in order, and has every key of its range that was written and not deleted',
   watches:

@@ -14,21 +14,27 @@ const WRITE_BYTES = 220 + 280 + 3 * LINEAGE_ENTRY_BYTES;
 
 /**
  * Checks that the data of no node passes the end of its reserve by more than the lineages of the latest deletions, and
- * the writes that were in progress at one time. If the ring has changed, the ceiling of a handover replaces the reserve.
+ * the writes that were in progress at one time. From the first change of the ring on, the ceiling of a handover replaces the reserve.
  */
 export function checkMemoryLimit(trace: StoreTrace, limitBytes: number | undefined): Judgement {
   if (limitBytes === undefined)
     return { verdict: vacuous('the setting maxMemoryBytes is missing'), seen: 'no limit' };
-  const peak = findMax(trace.memoryPeaks, (a, b) => a.note.bytes - b.note.bytes);
-  if (peak === undefined) return { verdict: vacuous('no node was ever full'), seen: 'no peak' };
   const writes = [...trace.requests.values()].filter(
     ({ requested }) => requested[0]?.event.operation.kind !== 'read',
   );
-  const hasRingChanged = trace.adoptedEpochs.some(({ note }) => note.target !== undefined);
-  const allowedBytes =
-    Math.floor((limitBytes * (hasRingChanged ? CEILING_PERCENT : RESERVE_PERCENT)) / 100) +
+  const extraBytes =
     LINEAGE_ENTRY_BYTES * Math.min(UNSETTLED_TOMBSTONES, countDeletedKeys(writes)) +
     findPeakOfOpenBytes(writes);
+  const changedAt = trace.adoptedEpochs.find(({ note }) => note.target !== undefined)?.position ?? Infinity;
+  const peaks = trace.memoryPeaks.map((peak) => {
+    const percent = peak.position < changedAt ? RESERVE_PERCENT : CEILING_PERCENT;
+    return { peak, allowedBytes: Math.floor((limitBytes * percent) / 100) + extraBytes };
+  });
+  const getExcess = ({ peak, allowedBytes }: (typeof peaks)[number]): number =>
+    peak.note.bytes - allowedBytes;
+  const worst = findMax(peaks, (a, b) => getExcess(a) - getExcess(b));
+  if (worst === undefined) return { verdict: vacuous('no node was ever full'), seen: 'no peak' };
+  const { peak, allowedBytes } = worst;
   const seen = `at most ${peak.note.bytes} of ${allowedBytes} bytes`;
   if (peak.note.bytes <= allowedBytes) return { verdict: holds, seen };
   const why = `node ${peak.event.node} held ${peak.note.bytes} bytes, but its limit of ${limitBytes} allows ${allowedBytes}`;

@@ -17,6 +17,11 @@ testChecker('memory-limit', (trace) => checkMemoryLimit(trace, 10_000), [
   { title: 'a node may use its whole reserve', events: [peak(11_000)], expected: 'holds' },
   { title: 'any peak counts', events: [peak(11_001), peak(9_600)], expected: BEYOND },
   { title: 'a handover may pass the reserve', events: [CHANGE, peak(15_000)], expected: 'holds' },
+  {
+    title: 'a later handover excuses no peak',
+    events: [peak(11_001), CHANGE, peak(14_000)],
+    expected: BEYOND,
+  },
   { title: 'a handover has a ceiling', events: [CHANGE, peak(15_001)], expected: BEYOND },
   { title: 'a deleted key may keep a lineage', events: [deleteTwice('ok'), peak(12_200)], expected: 'holds' },
   {
