@@ -184,6 +184,16 @@ const PARTS: readonly Row[] = [
     '4:30: think and every exclude each other; allowed: think for a closed loop, or every for an open one',
   ],
   [
+    'overtaken writes that are all plain',
+    `${BASE}workload: { level: linearizable, overtaken: 1/2 }\n`,
+    '4:45: only consensus recognizes a repeated write',
+  ],
+  [
+    'overtaken calls that are no transactions',
+    `${BASE}workload: { kind: set, overtaken: 1/2 }\n`,
+    '4:35: overtaken does not apply to the workload set',
+  ],
+  [
     'a quorum of more than all',
     `${BASE}settings: { replicas: 3, quorum: 4 }\n`,
     '4:34: a quorum of 4 among 3 replicas; allowed: at most 3',
