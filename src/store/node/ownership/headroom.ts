@@ -56,6 +56,9 @@ export class Headroom {
     const sum = (getTerm: (node: NodeId) => number | undefined): number =>
       reporters.reduce((total, { id }) => total + (getTerm(id) ?? 0), 0);
     const reportedShare = sum((id) => sharesBefore.get(id));
+    const measureRing = (figure: keyof MemoryFigures): number =>
+      sum((id) => findReport(id)?.[figure]) / reportedShare;
+    const bytesOfRing = { usedBytes: measureRing('usedBytes'), liveBytes: measureRing('liveBytes') };
     // A node of 0.14.0 stops a handover at its limit, whatever fills it.
     const hasTombstones = this.#hasSilentOwner(target);
     const maxLiveShare = reporters.some(({ id }) => isFull(findReport(id)))
@@ -65,10 +68,9 @@ export class Headroom {
       const report = findReport(node);
       const [before, after] = [sharesBefore.get(node) ?? 0, sharesAfter.get(node) ?? 0];
       if (report === undefined || after <= before + ROUNDING_ERROR) continue;
-      const check = (figure: keyof MemoryFigures, maxShare: number): Shortage | undefined => {
-        const bytesOfRing = sum((id) => findReport(id)?.[figure]) / reportedShare;
-        const ownBytes = report.isRelearning || before === 0 ? before * bytesOfRing : report[figure];
-        const neededBytes = Math.round(ownBytes + (after - before) * bytesOfRing);
+      const check = (figure: keyof typeof bytesOfRing, maxShare: number): Shortage | undefined => {
+        const ownBytes = report.isRelearning || before === 0 ? before * bytesOfRing[figure] : report[figure];
+        const neededBytes = Math.round(ownBytes + (after - before) * bytesOfRing[figure]);
         const { limitBytes } = report;
         const allowedBytes = Math.floor(maxShare * limitBytes);
         if (neededBytes <= allowedBytes) return undefined;
