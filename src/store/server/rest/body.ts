@@ -42,7 +42,7 @@ export async function skipBody(request: IncomingMessage): Promise<void> {
 export async function refuseBodyOfDelete(request: IncomingMessage): Promise<void> {
   if (!/^(\{\s*\}|null|"")?$/.test((await readBody(request, ADMIN_BODY_LIMIT)).trim()))
     throw badRequest(
-      'this DELETE takes no body; nothing was changed: put a condition into the header If-Match',
+      'this DELETE takes no body; nothing was changed: leave it out. A condition for one key goes into the header If-Match',
     );
 }
 
