@@ -24,6 +24,7 @@ export const SUITES: readonly Suite[] = [
     name: 'cli',
     folders: [
       'cli',
+      'cluster/cli',
       'runner/open',
       'runner/search/queue',
       'runner/search/sweep',
@@ -34,7 +35,7 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'store',
-    folders: ['store/client', 'store/server', 'store/torture'],
+    folders: ['cluster/client', 'cluster/controller', 'cluster/server', 'cluster/torture'],
     batchSize: 16,
     mostlyWaits: true,
   },
@@ -49,7 +50,7 @@ export const SUITES: readonly Suite[] = [
     folders: ['tester/services/node', 'tester/services/hosting', 'tester/services/transports'],
     batchSize: 24,
   },
-  { name: 'browser', folders: ['browser'], batchSize: 8 },
+  { name: 'browser', folders: ['browser', 'cluster/browser'], batchSize: 8 },
   { name: 'mutants', folders: ['mutants'], batchSize: 8 },
   { name: 'arm64', folders: ['arm64'], batchSize: 100 },
   { name: 'tidy', folders: ['tidy'], batchSize: 100 },

@@ -4,8 +4,8 @@
  */
 import { once } from 'node:events';
 import { connect } from 'node:net';
-import { readConfiguration } from '../../src/store/server/configuration.ts';
-import { openServer } from '../../src/store/server/server.ts';
+import { readConfiguration } from '../../src/cluster/server/configuration.ts';
+import { openServer } from '../../src/cluster/server/server.ts';
 
 const CONNECTIONS = 16;
 const KEY_BYTES = 20;

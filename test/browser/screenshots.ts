@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { formatFragment } from '../../src/cli/play/link.ts';
-import { TestCluster } from '../store/server/running.ts';
+import { TestCluster } from '../cluster/server/running.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import { launch } from './chromium.ts';
 import { serveSite } from './site-server.ts';

@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import { readdirSync, readFileSync, readlinkSync, realpathSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { attempt } from '../../src/base/lib/attempt.ts';
+import { freePorts } from '../cluster/server/running.ts';
 import { needs, TRACER } from '../needs.ts';
-import { freePorts } from '../store/server/running.ts';
 import { writeProject } from '../tester/init/project.ts';
 import { application } from './application.ts';
 

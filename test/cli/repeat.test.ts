@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
-import { formatFirstRequests } from '../../src/cli/live/first-requests.ts';
+import { formatFirstRequests } from '../../src/cluster/cli/live/first-requests.ts';
 import { IS_SOAK } from '../soak.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import { runShell, temporaryFolder } from './application.ts';

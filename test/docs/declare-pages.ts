@@ -14,7 +14,7 @@ function findGroup(path: string): Group {
   return path.startsWith('docs/guide/') ? 'guides' : 'others';
 }
 
-/** Pages that run a cluster are followed in test/store/server. */
+/** Pages that run a cluster are followed in test/cluster/server. */
 export function declarePages(group: Group): void {
   for (const path of pages.filter((one) => findGroup(one) === group && !needsPorts(readPage(one))))
     test(`whoever follows ${path} sees what it shows`, async (t) => {

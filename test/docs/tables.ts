@@ -32,7 +32,7 @@ const TABLES: Readonly<Record<string, () => string>> = {
   'protocol-handlers': () => memberTable('src/sim/scenario/protocol.ts', 'Handlers'),
   'store-context': () => memberTable('src/sim/scenario/protocol.ts', 'StoreContext'),
   'store-handlers': () => memberTable('src/sim/scenario/protocol.ts', 'StoreHandlers'),
-  'client-options': () => memberTable('src/store/client/options.ts', 'ClientOptions'),
+  'client-options': () => memberTable('src/cluster/client/options.ts', 'ClientOptions'),
   'run-options': () => memberTable('src/api/run.ts', 'RunOptions'),
   'run-result': () => memberTable('src/api/result.ts', 'RunResult'),
   'run-check': () => memberTable('src/api/result.ts', 'Check'),

@@ -1,6 +1,8 @@
 /** The commands of the program, in the groups and the order in which help lists them. */
 
 import { isCheckout } from '../../base/os/home.ts';
+import { printIncidentCommand } from '../../cluster/cli/commands/print-incident.ts';
+import { STORE_GROUP, storeCommand } from '../../cluster/cli/commands/store.ts';
 import type { Command, CommandGroup } from '../flags.ts';
 import { checkCommand } from './check.ts';
 import { examplesCommand } from './examples.ts';
@@ -13,12 +15,10 @@ import { initCommand } from './init.ts';
 import { maelstromCommand } from './maelstrom.ts';
 import { mutantsCommand } from './mutants.ts';
 import { playCommand } from './play.ts';
-import { printIncidentCommand } from './print-incident.ts';
 import { raceCommand } from './race.ts';
 import { replayCommand } from './replay.ts';
 import { runCommand } from './run.ts';
 import { shrinkCommand } from './shrink.ts';
-import { STORE_GROUP, storeCommand } from './store.ts';
 import { sweepCommand } from './sweep.ts';
 import { observeRunCommand, verifyCommand } from './verify.ts';
 import { workerCommand } from './worker.ts';

@@ -74,7 +74,7 @@ export const runCommand = defineCommand({
       if (loss !== undefined) throw badUsage('--loss is for simulated runs; leave out --live');
       if (set !== undefined) throw badUsage('--set is for simulated runs; leave out --live');
       if (protocol !== undefined) throw badUsage('--protocol is for simulated runs; leave out --live');
-      const { tortureAll } = await import('../torture/torture.ts');
+      const { tortureAll } = await import('../../cluster/cli/torture/torture.ts');
       return tortureAll(testcases, { seed: seedNumber, outFolder: out, color });
     }
     const { run } = await import('../run/run.ts');

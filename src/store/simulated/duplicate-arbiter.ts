@@ -24,7 +24,7 @@ interface Peer {
 
 /**
  * Models the connections between store processes, to decide which of two "duplicates" (processes that claim
- * the same node ID) a peer talks to. As in `src/store/server/grpc/mesh.ts`, the peer keeps the first one until that
+ * the same node ID) a peer talks to. As in `src/cluster/server/grpc/mesh.ts`, the peer keeps the first one until that
  * process exits or goes silent, or until the other one is recorded as the rightful node.
  */
 export class DuplicateArbiter {

@@ -39,7 +39,7 @@ const RESTART_DELAY_TICKS = 200;
 const BACKOFF_TICKS = 150;
 
 /**
- * The effects of a `DuplicateAwareNode`, which mimic a real process (see `src/store/server/claim-backoff.ts`). It sends to
+ * The effects of a `DuplicateAwareNode`, which mimic a real process (see `src/cluster/server/claim-backoff.ts`). It sends to
  * whichever process it has accepted for a node ID, backs off if a duplicate holds its own ID, and exits when
  * it is `superseded`: when a later process has taken over its ID.
  */

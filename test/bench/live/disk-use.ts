@@ -2,7 +2,7 @@ import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { must } from '../../../src/base/lib/assert.ts';
-import { send } from '../../store/server/clients.ts';
+import { send } from '../../cluster/server/clients.ts';
 import type { Contestant } from './contestant.ts';
 
 /** The size of the largest data folder of a cluster. Unit: megabytes. */

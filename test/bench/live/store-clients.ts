@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { credentials, Client as GrpcClient } from '@grpc/grpc-js';
 import { loadSync, type MethodDefinition, type ServiceDefinition } from '@grpc/proto-loader';
 import { must } from '../../../src/base/lib/assert.ts';
-import { type Answer, Client } from '../../../src/store/client/client.ts';
+import { type Answer, Client } from '../../../src/cluster/client/client.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 import type { Contestant } from './contestant.ts';
 
@@ -74,7 +74,7 @@ function openOrrery(nodes: readonly string[]): StoreClient {
 /** Sends Orrery's puts, gets and transactions with the very client that calls etcd. */
 export function openOverGrpc(contestant: Contestant): StoreClient {
   const store = openStoreClient(contestant);
-  const services = loadSync(join(repositoryRoot, 'src/store/server/grpc/store.proto'));
+  const services = loadSync(join(repositoryRoot, 'src/cluster/server/grpc/store.proto'));
   const methods = { ...services['orrery.v1.Store'], Transact: services['orrery.v1.Atomic']['Transact'] };
   const { send, close } = openChannels(contestant.ports.map((port) => `127.0.0.1:${port}`));
   const level = 'LINEARIZABLE';

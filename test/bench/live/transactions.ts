@@ -1,6 +1,6 @@
 import { randomInt } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { getConflictPauseMs } from '../../../src/store/client/transaction.ts';
+import { getConflictPauseMs } from '../../../src/cluster/client/transaction.ts';
 import type { Contestant } from './contestant.ts';
 import { Histogram } from './histogram.ts';
 import { openStoreClient, type StoreClient } from './store-clients.ts';

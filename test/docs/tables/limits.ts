@@ -1,7 +1,7 @@
-import { MAX_NODES } from '../../../src/cli/live/configure.ts';
-import { toKebabCase } from '../../../src/store/server/configuration.ts';
-import { LIMITS } from '../../../src/store/server/limits.ts';
-import { NODE_SETTINGS, type NodeSetting } from '../../../src/store/server/node-settings.ts';
+import { MAX_NODES } from '../../../src/cluster/cli/live/configure.ts';
+import { toKebabCase } from '../../../src/cluster/server/configuration.ts';
+import { LIMITS } from '../../../src/cluster/server/limits.ts';
+import { NODE_SETTINGS, type NodeSetting } from '../../../src/cluster/server/node-settings.ts';
 import { code, plain, table } from './table.ts';
 
 const number = (value: number): string => value.toLocaleString('en').replaceAll(',', ' ');

@@ -1,5 +1,5 @@
-import { CONTROLLER_ROUTES } from '../../../src/store/server/controller/routes.ts';
-import { NODE_ROUTES } from '../../../src/store/server/rest/node-routes.ts';
+import { CONTROLLER_ROUTES } from '../../../src/cluster/controller/routes.ts';
+import { NODE_ROUTES } from '../../../src/cluster/server/rest/node-routes.ts';
 import { code, plain, table } from './table.ts';
 
 /** What can be asked of a node, as `/openapi.json` has it. A text that many responses share stands once. */

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Client } from '../../../../src/store/client/client.ts';
+import { Client } from '../../../../src/cluster/client/client.ts';
 
 /** A CA, and the certificate that all nodes share. Needs OpenSSL. */
 export class Certificates {

@@ -3,7 +3,7 @@ import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import type { Client } from '../../../../src/store/client/client.ts';
+import type { Client } from '../../../../src/cluster/client/client.ts';
 import { application } from '../../../cli/application.ts';
 import type { Certificates } from './certificates.ts';
 import type { Machines } from './machines.ts';

@@ -1,8 +1,8 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Client } from '../../../../src/store/client/client.ts';
-import type { FaultCommand } from '../../../../src/store/server/fault-injection/fault-injection.ts';
-import { Running, until } from '../../../store/server/running.ts';
+import type { Client } from '../../../../src/cluster/client/client.ts';
+import type { FaultCommand } from '../../../../src/cluster/server/fault-injection/fault-injection.ts';
+import { Running, until } from '../../../cluster/server/running.ts';
 import { residentBytes } from '../contestant.ts';
 import type { Certificates } from './certificates.ts';
 

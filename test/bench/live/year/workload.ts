@@ -1,5 +1,5 @@
-import type { Client } from '../../../../src/store/client/client.ts';
-import { toRefusal } from '../../../store/server/clients.ts';
+import type { Client } from '../../../../src/cluster/client/client.ts';
+import { toRefusal } from '../../../cluster/server/clients.ts';
 
 /** What clients saw in an interval of time. */
 export interface Interval {

@@ -1,8 +1,8 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { buildReleased, RELEASED_VERSION } from '../../../store/server/build-released.ts';
-import { freePorts } from '../../../store/server/running.ts';
+import { buildReleased, RELEASED_VERSION } from '../../../cluster/server/build-released.ts';
+import { freePorts } from '../../../cluster/server/running.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
 import { computeGrowth } from '../soak.ts';
 import { Certificates } from './certificates.ts';

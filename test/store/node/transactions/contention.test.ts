@@ -3,7 +3,7 @@ import { Dice, openStream } from '../../../../src/base/lib/random.ts';
 import { key } from '../../../../src/base/model/ids.ts';
 import type { Operation, OperationResult } from '../../../../src/base/model/operation.ts';
 import type { AtomicResult, Transaction } from '../../../../src/base/model/transaction.ts';
-import { getConflictPauseMs } from '../../../../src/store/client/transaction.ts';
+import { getConflictPauseMs } from '../../../../src/cluster/client/transaction.ts';
 import { PROTECTED } from '../../../../src/store/node/protections.ts';
 import { AtomicCoordinator } from '../../../../src/store/node/transactions/coordinator.ts';
 

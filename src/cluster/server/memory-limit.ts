@@ -1,0 +1,202 @@
+import { getHeapStatistics } from 'node:v8';
+import type { NodeId } from '../../base/model/ids.ts';
+import { type Operation, writtenValue } from '../../base/model/operation.ts';
+import {
+  FULL_SHARE,
+  type MemoryPolicy,
+  type MemoryState,
+  mapRecords,
+} from '../../store/node/memory-policy.ts';
+import type { Message, SingleMessage } from '../../store/node/message.ts';
+import { LAN } from '../../store/node/profiles.ts';
+import { findRemovalProblem } from './headroom-advice.ts';
+import type { LiveNode } from './live-node.ts';
+import type { Log } from './log.ts';
+import { Problem } from './rest/problem.ts';
+import { getHeapBytes } from './runtime/heap-size.ts';
+import { ServeError } from './serve-error.ts';
+
+const MEGABYTE = 1024 * 1024;
+/** The heap that an empty node needs. */
+const BASE_HEAP_BYTES = 64 * MEGABYTE;
+/** Garbage from reading the log, which V8 may move to the old generation at once. The process ends if it does not fit. */
+const RECOVERY_BYTES = 16 * MEGABYTE;
+/**
+ * The fraction of the remaining heap available for data. The rest is for snapshots, listings, pending
+ * requests and uncollected garbage.
+ */
+const DATA_SHARE = 0.5;
+const MIN_LIMIT_BYTES = MEGABYTE;
+/**
+ * Limit on writes waiting for the disk, as a fraction of the memory limit and in addition to it. The other
+ * replicas can acknowledge writes without this node, so with a slow or full disk its backlog would otherwise
+ * grow forever.
+ */
+const BACKLOG_SHARE = 0.25;
+/** How often the node checks whether it is near the limit, and tells its peers about a change. */
+const CHECK_INTERVAL_MS = 200;
+/** For how long a deleted key is remembered at least. One tick is one millisecond. */
+const TOMBSTONE_MINUTES = LAN.minTombstoneTicks / 60_000;
+
+const getShare = (heapBytes: number): number =>
+  Math.max(MIN_LIMIT_BYTES, Math.floor(DATA_SHARE * (heapBytes - BASE_HEAP_BYTES)));
+
+/**
+ * Returns the memory for the data of one of the processes in a container, if that is less than its heap allows. Node's
+ * heap has at least 262 MB by default, however small the container is.
+ */
+export function findContainerShare(processCount: number): number | undefined {
+  // Without a limit, Node reports 0.
+  const processBytes = (process.constrainedMemory() || Infinity) / processCount;
+  return processBytes < getHeapBytes() ? getShare(processBytes - RECOVERY_BYTES) : undefined;
+}
+
+/**
+ * Returns the memory limit for a node's data: `--max-memory` if given, otherwise the most that the heap
+ * and the container allow.
+ * @throws ServeError if the requested limit does not fit in this process's heap, even with its young generation
+ */
+export function getMemoryLimit(requestedBytes: number | undefined, log: Log): number {
+  const maxBytes = getShare(getHeapBytes() - RECOVERY_BYTES);
+  if (requestedBytes === undefined) return findContainerShare(1) ?? maxBytes;
+  if (requestedBytes <= maxBytes) return requestedBytes;
+  const neededMegabytes = Math.ceil(
+    (requestedBytes / DATA_SHARE + BASE_HEAP_BYTES + RECOVERY_BYTES) / MEGABYTE,
+  );
+  const why = `--max-memory exceeds the ${formatMegabytes(maxBytes)} that the heap of Node allows: lower it, or set NODE_OPTIONS=--max-old-space-size=${neededMegabytes}`;
+  if (requestedBytes > getShare(getHeapStatistics().heap_size_limit)) throw new ServeError(why);
+  // The young generation may leave room for it, and a node that has run with this limit must start again.
+  log.warn({ why }, 'the node may run out of memory before it refuses writes');
+  return requestedBytes;
+}
+
+/**
+ * Keeps a node from running out of memory, by hooking into its request queue and its incoming peer messages.
+ * It limits two things:
+ *
+ * The data, by the rules of `MemoryPolicy`. For these, it tells its peers how full it is.
+ *
+ * The backlog of writes that wait for the disk. If it is full, the node accepts no writes at all. The other
+ * replicas still do, and send it the records later.
+ */
+export class MemoryLimit {
+  readonly #node: LiveNode;
+  readonly limitBytes: number;
+  readonly #log: Log;
+  readonly #timer: NodeJS.Timeout;
+  readonly #getPeerState = (peer: NodeId): MemoryState => this.#node.mesh.getPeerMemoryState(peer);
+  #announcedState: MemoryState = 'free';
+
+  constructor(node: LiveNode, limitBytes: number, log: Log) {
+    this.#node = node;
+    this.limitBytes = limitBytes;
+    this.#log = log;
+    node.requestQueue.checkOperation = (operation) => this.#checkOperation(operation);
+    node.mesh.filterMessage = (message) => {
+      // Many ballots fit into one interval, and each may leave a promise.
+      this.#announceState();
+      if (this.#isBacklogFull) return dropAllWrites(message);
+      return node.core === undefined ? message : node.core.memory.dropWrites(message, this.#getPeerState);
+    };
+    this.#timer = setInterval(() => this.#announceState(), CHECK_INTERVAL_MS).unref();
+  }
+
+  /** A warning for the operator while writes are being refused; otherwise undefined. */
+  get warning(): string | undefined {
+    const memory = this.#node.core?.memory;
+    if (memory !== undefined && memory.state !== 'free')
+      return `the data takes ${formatMegabytes(memory.usedBytes)} of the ${formatMegabytes(this.limitBytes)} allowed by --max-memory, so writes that add data are refused: delete keys, add nodes, or restart it with a higher limit${formatLiveShare(memory)}${this.#formatAbsentOwners()}`;
+    if (this.#isBacklogFull)
+      return 'too many writes wait for the disk, so further ones are refused: check that disk';
+    return undefined;
+  }
+
+  close(): void {
+    clearInterval(this.#timer);
+  }
+
+  get #isBacklogFull(): boolean {
+    return (this.#node.core?.storageSize.unsyncedBytes ?? 0) >= BACKLOG_SHARE * this.limitBytes;
+  }
+
+  #announceState(): void {
+    const state = this.#node.core?.memory.state ?? 'free';
+    const previousState = this.#announcedState;
+    if (state === previousState) return;
+    this.#announcedState = state;
+    this.#node.mesh.sendMemoryState(state);
+    if (previousState === 'free') this.#log.warn({ why: this.warning }, 'no memory left for more data');
+    else if (state === 'free') this.#log.info({}, 'memory is available again');
+  }
+
+  /** Throws `Problem` if a replica of the key has no memory for the value, or this one's backlog is full. */
+  #checkOperation(operation: Operation): void {
+    const value = writtenValue(operation);
+    const { core } = this.#node;
+    const isWrite = operation.kind !== 'read';
+    if (isWrite && this.#isBacklogFull && core?.getReplicas(operation.key).includes(this.#node.id) === true)
+      throw new Problem(
+        503,
+        'Disk too slow',
+        `too many writes wait for the disk of node ${this.#node.id}; nothing was changed: retry at another node, and check that disk`,
+      );
+    if (core === undefined) return;
+    if (value !== null && !core.fitsCapacity({ key: operation.key, value }))
+      throw new Problem(
+        413,
+        'Too large',
+        'the value is larger than --capacity or --max-memory; nothing was changed: store less, or raise that limit',
+      );
+    const full = core.memory.findFullReplica(operation, this.#getPeerState);
+    if (full === undefined) return;
+    const [purpose, deletion] =
+      full.lacksRoomFor === 'value'
+        ? ['', 'delete keys']
+        : [
+            ' for what consensus remembers of a write',
+            'delete keys in /kv without a condition or an Idempotency-Key',
+          ];
+    throw new Problem(
+      507,
+      'No memory left',
+      `node ${full.replica}, a replica of ${operation.key}, has no memory left${purpose}; nothing was changed: ${deletion}, add nodes, or restart that node with a higher --max-memory. A deleted key still takes some memory for at least ${TOMBSTONE_MINUTES} minutes, so deleting small values frees little at first${this.#formatAbsentOwners()}`,
+    );
+  }
+
+  #formatAbsentOwners(): string {
+    const { unreachableOwners, address, core } = this.#node;
+    return unreachableOwners
+      .map((id) => {
+        const remedy =
+          findRemovalProblem(core, id, 'by-hand') === undefined
+            ? `run orrery store remove-node ${id} --dead --at ${address}`
+            : 'add a node in its place';
+        return `. Deleted keys stay in memory while node ${id} is absent: start it, or ${remedy}`;
+      })
+      .join('');
+  }
+}
+
+/** Returns the message without all that would add to the log; undefined if nothing is left. */
+function dropAllWrites(message: Message): Message | undefined {
+  const messages = (message.kind === 'bundle' ? message.messages : [message]).filter(isHarmless);
+  if (messages.length === 0) return undefined;
+  return mapRecords(message.kind === 'bundle' ? { ...message, messages } : message, () => undefined);
+}
+
+/** `prepare` appends a Paxos promise to the log, and `offer` leads to records that would be dropped. */
+function isHarmless(message: SingleMessage): boolean {
+  const { kind } = message.kind === 'limited' ? message.read : message;
+  return kind !== 'prepare' && kind !== 'offer';
+}
+
+/** Says nothing if a purge would free too little to end the refusals. */
+function formatLiveShare({ figures: { liveBytes, limitBytes } }: MemoryPolicy): string {
+  return liveBytes < FULL_SHARE * limitBytes
+    ? `. Live keys take only ${Math.ceil((100 * liveBytes) / limitBytes)} % of the limit, and deleted ones are purged once they are ${TOMBSTONE_MINUTES} minutes old`
+    : '';
+}
+
+function formatMegabytes(bytes: number): string {
+  return `${Math.round(bytes / MEGABYTE)} MB`;
+}
