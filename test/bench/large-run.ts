@@ -5,9 +5,9 @@
 
 import { playSimulation } from '../../src/runner/run/simulation.ts';
 import { createRecorder } from '../../src/runner/run/trace.ts';
-import { buildClassic } from '../../src/store/course/conf/build.ts';
-import { SWIM_SETTINGS } from '../../src/store/course/conf/settings.ts';
-import { parseClassic } from '../../src/store/course/conf/testcase.ts';
+import { buildClassic } from '../../src/store/classic/conf/build.ts';
+import { SWIM_SETTINGS } from '../../src/store/classic/conf/settings.ts';
+import { parseClassic } from '../../src/store/classic/conf/testcase.ts';
 
 const [, , detector, nodes, ticks] = process.argv;
 const conf = parseClassic(`MAX_NNB: ${nodes}\nCRUD_TEST: READ\n`, 'bench.conf');

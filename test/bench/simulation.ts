@@ -3,8 +3,8 @@ import { playSimulation } from '../../src/runner/run/simulation.ts';
 import { TRACE_FORMAT } from '../../src/runner/run/trace.ts';
 import type { Scenario } from '../../src/sim/scenario/scenario.ts';
 import { Recorder } from '../../src/sim/trace/recorder.ts';
-import { buildClassic } from '../../src/store/course/conf/build.ts';
-import { parseClassic } from '../../src/store/course/conf/testcase.ts';
+import { buildClassic } from '../../src/store/classic/conf/build.ts';
+import { parseClassic } from '../../src/store/classic/conf/testcase.ts';
 import { cpuMillisOf, type Figure, median, mediansInTurn } from './measure.ts';
 
 const ROUNDS = 41;

@@ -1,7 +1,7 @@
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
-import { listGradedSteps } from '../../src/store/course/points/store-rubric.ts';
+import { listGradedSteps } from '../../src/store/classic/points/store-rubric.ts';
 import { application, filesIn, runApplication, runShell, temporaryFolder, testcases } from './application.ts';
 import { follow } from './follow.ts';
 

@@ -2,8 +2,8 @@ import { must } from '../../src/base/lib/assert.ts';
 import type { PointsTable } from '../../src/check/points-table.ts';
 import type { Testcase } from '../../src/runner/open/testcase.ts';
 import { simulate } from '../../src/runner/run/simulate.ts';
-import { findTestcaseKind } from '../../src/store/course/points/subject.ts';
-import { LogGrader } from '../../src/store/course/run-grader.ts';
+import { findTestcaseKind } from '../../src/store/classic/points/subject.ts';
+import { LogGrader } from '../../src/store/classic/run-grader.ts';
 import { IS_SOAK } from '../soak.ts';
 import { inSealedWorld } from './sealed-world.ts';
 

@@ -146,7 +146,7 @@ const REASONS = {
     ['advice', SETTING],
     ['are sent as they stand', SETTING],
   ],
-  'store/course/conf/vary.ts': [['POINTS_REMARK', SETTING]],
+  'store/classic/conf/vary.ts': [['POINTS_REMARK', SETTING]],
   'cli/run/run-printer.ts': [['listRemarks', SETTING]],
   'tester/services/native/command-process.ts': [
     [

@@ -62,7 +62,7 @@ export const runCommand = defineCommand({
       throw badUsage(`missing argument: testcase files, or folders of them\n${formatFirstSteps()}`);
     const seedNumber = seed === undefined ? undefined : parseSeed(seed);
     if (debug !== undefined) {
-      const { debugSolution } = await import('../run/debug-solution.ts');
+      const { debugSolution } = await import('../../course/debug-solution.ts');
       return debugSolution(
         debug,
         testcases,

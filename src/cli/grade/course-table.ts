@@ -3,8 +3,8 @@
 import { must } from '../../base/lib/assert.ts';
 import { isMissed, type PointsTable } from '../../check/points-table.ts';
 import type { Verdict } from '../../runner/run/verdict.ts';
-import { CourseGrader } from '../../store/course/points/course/course-grader.ts';
-import { findTestcaseKind } from '../../store/course/points/subject.ts';
+import { CourseGrader } from '../../store/classic/points/course/course-grader.ts';
+import { findTestcaseKind } from '../../store/classic/points/subject.ts';
 import type { LogResult } from './grade-log.ts';
 
 export interface GradedCourse {

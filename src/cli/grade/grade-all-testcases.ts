@@ -9,7 +9,7 @@ import { basename, relative, resolve } from 'node:path';
 import { compareText } from '../../base/lib/order.ts';
 import { joinWithAnd, joinWithOr } from '../../base/lib/words.ts';
 import { badUsage } from '../../base/os/user-error.ts';
-import { TESTCASE_KIND_BY_FILE_NAME } from '../../store/course/points/subject.ts';
+import { TESTCASE_KIND_BY_FILE_NAME } from '../../store/classic/points/subject.ts';
 import type { GradedCourse, TestcaseResult } from './course-table.ts';
 import { createMissingResult, createResult, createUnreadableResult } from './course-table.ts';
 import { findStudentFolder, type LogFolder } from './find-logs.ts';

@@ -1,6 +1,6 @@
 /** Infers the testcase and the student from the path of a submitted log. */
 import { parse, sep } from 'node:path';
-import { TESTCASE_KIND_BY_FILE_NAME } from '../../store/course/points/subject.ts';
+import { TESTCASE_KIND_BY_FILE_NAME } from '../../store/classic/points/subject.ts';
 
 const TESTCASE_NAMES = Object.keys(TESTCASE_KIND_BY_FILE_NAME);
 /** The "student" of a log whose path names none. */

@@ -4,7 +4,7 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { findCode } from '../../sim/scenario/scenario.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import type { Played, SimulationOptions } from '../../sim/world/simulation-options.ts';
-import { RunGrader } from '../../store/course/run-grader.ts';
+import { RunGrader } from '../../store/classic/run-grader.ts';
 import { ExperimentMeter } from '../../store/facts/experiment-meter.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 import { Judge, type JudgedRun } from './judge.ts';

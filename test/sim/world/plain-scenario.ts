@@ -1,7 +1,7 @@
 import { NEVER } from '../../../src/base/lib/ratio.ts';
 import type { Act, Action } from '../../../src/sim/scenario/act.ts';
 import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
-import type { ClassicTestcase } from '../../../src/store/course/conf/testcase.ts';
+import type { ClassicTestcase } from '../../../src/store/classic/conf/testcase.ts';
 
 /** An act without its number. */
 export type Draft = { readonly at: number } & Action;

@@ -4,7 +4,7 @@ import { key } from '../../../src/base/model/ids.ts';
 import { playSimulation } from '../../../src/runner/run/simulation.ts';
 import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
 import type { TraceEvent } from '../../../src/sim/trace/event.ts';
-import { buildClassic } from '../../../src/store/course/conf/build.ts';
+import { buildClassic } from '../../../src/store/classic/conf/build.ts';
 import { createAuditedRecorder } from './audited-recorder.ts';
 import { type Draft, plainScenario, testcaseWith } from './plain-scenario.ts';
 

@@ -3,8 +3,8 @@
 import type { Baseline } from '../../../sim/scenario/baseline.ts';
 import type { ScenarioFile } from '../../../sim/scenario/file/scenario-fields.ts';
 import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { findSettingOfConfName, parseClassic } from '../../../store/course/conf/testcase.ts';
-import { buildVaried, type ClassicChanges } from '../../../store/course/conf/vary.ts';
+import { findSettingOfConfName, parseClassic } from '../../../store/classic/conf/testcase.ts';
+import { buildVaried, type ClassicChanges } from '../../../store/classic/conf/vary.ts';
 
 export { findSettingOfConfName };
 

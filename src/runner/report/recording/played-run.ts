@@ -8,7 +8,7 @@ import type { RareEvent, TraceEvent } from '../../../sim/trace/event.ts';
 import { readFaultChange } from '../../../sim/trace/fault-periods.ts';
 import { findSignal } from '../../../sim/trace/process-note.ts';
 import { StoreTrace } from '../../../store/checks/store-trace.ts';
-import { RunGrader } from '../../../store/course/run-grader.ts';
+import { RunGrader } from '../../../store/classic/run-grader.ts';
 import { listStabilizations } from '../../../store/facts/stabilizations.ts';
 import { resolveSettings } from '../../../store/node/profiles.ts';
 import { assignSeats } from '../../../store/simulated/assign-seats.ts';

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import test, { type ExecutionContext } from 'ava';
 import { gradeLog } from '../../../../src/cli/grade/grade-log.ts';
 import { simulate } from '../../../../src/runner/run/simulate.ts';
-import { buildClassic } from '../../../../src/store/course/conf/build.ts';
-import { parseClassic } from '../../../../src/store/course/conf/testcase.ts';
+import { buildClassic } from '../../../../src/store/classic/conf/build.ts';
+import { parseClassic } from '../../../../src/store/classic/conf/testcase.ts';
 import { loadTestcase } from '../../../../src/tester/load.ts';
 import { temporaryFolder, testcases } from '../../application.ts';
 

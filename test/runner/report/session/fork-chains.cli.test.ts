@@ -11,8 +11,8 @@ import { loadTestcase } from '../../../../src/tester/load.ts';
 import { cutOff, HOST_BUTTONS, skewClock, slowDown } from '../../../../src/web/branches/fault-changes.ts';
 import { ORRERY_CACHE, temporaryFolder, testcases } from '../../../cli/application.ts';
 import { follow } from '../../../cli/follow.ts';
+import { writeCompleteSolution } from '../../../course/solution-folder.ts';
 import { LINUX, needs } from '../../../needs.ts';
-import { writeCompleteSolution } from '../../../systems/course/solution-folder.ts';
 
 const IS_SOAK = process.env['SOAK'] === '1';
 const OTHER_FILES = ['create', 'delete', 'update', 'singlefailure', 'msgdropsinglefailure'];
