@@ -25,6 +25,7 @@ export const SUITES: readonly Suite[] = [
     folders: [
       'cli',
       'cluster/cli',
+      'tester/cli',
       'runner/open',
       'runner/search/queue',
       'runner/search/sweep',
@@ -42,7 +43,7 @@ export const SUITES: readonly Suite[] = [
   { name: 'package', folders: ['package'], batchSize: 8 },
   {
     name: 'programs',
-    folders: ['corpus', 'systems/process', 'tester/services/native', 'tester/services/servers'],
+    folders: ['tester/corpus', 'systems/process', 'tester/services/native', 'tester/services/servers'],
     batchSize: 16,
   },
   {
@@ -50,7 +51,7 @@ export const SUITES: readonly Suite[] = [
     folders: ['tester/services/node', 'tester/services/hosting', 'tester/services/transports'],
     batchSize: 24,
   },
-  { name: 'browser', folders: ['browser', 'cluster/browser'], batchSize: 8 },
+  { name: 'browser', folders: ['browser', 'cluster/browser', 'tester/browser'], batchSize: 8 },
   { name: 'mutants', folders: ['mutants'], batchSize: 8 },
   { name: 'arm64', folders: ['arm64'], batchSize: 100 },
   { name: 'tidy', folders: ['tidy'], batchSize: 100 },

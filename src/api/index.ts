@@ -1,7 +1,7 @@
 /** Public entry point of `orrery-sim`: runs simulated scenarios from a test, under one seed or many. */
 import { throwMasked } from '../base/os/secrets.ts';
+import { type RaceOptions, type RaceSummary, raceScenario } from '../tester/api/race.ts';
 import type { ScenarioSource } from './open.ts';
-import { type RaceOptions, type RaceSummary, raceScenario } from './race.ts';
 import type { RunResult } from './result.ts';
 import { type RunOptions, runScenario } from './run.ts';
 import { type SimulateOptions, simulateSeeds } from './simulate.ts';
@@ -20,6 +20,7 @@ export type {
   RaceStart,
   RaceStep,
 } from '../sim/scenario/race-schedule.ts';
+export type { RaceOptions, RaceSummary } from '../tester/api/race.ts';
 export type { Difference } from '../tester/race/check/differences.ts';
 export type { RaceResult } from '../tester/race/find-races.ts';
 export type {
@@ -44,7 +45,6 @@ export type {
 } from '../tester/services/node/workload/adapter.ts';
 export { always, eventually, settles, sometimes } from './assertions.ts';
 export type { ScenarioSource } from './open.ts';
-export type { RaceOptions, RaceSummary } from './race.ts';
 export type { Check, RunEvent, RunResult, Verdict } from './result.ts';
 export type { RunOptions } from './run.ts';
 export type { ProtocolClass, ProtocolFunction, Scenario } from './scenario.ts';

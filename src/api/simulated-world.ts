@@ -11,11 +11,11 @@ import type { Scenario } from '../sim/scenario/scenario.ts';
 import { nameServiceHosts } from '../sim/scenario/services.ts';
 import type { RareEvent } from '../sim/trace/event.ts';
 import type { SimulationOptions } from '../sim/world/simulation-options.ts';
+import { createSimulatedFetch } from '../tester/api/simulated-fetch.ts';
 import { runsServices } from '../tester/scenario/runs-services.ts';
 import { type AssertionRecorder, withAssertions } from './assertions.ts';
 import { InteractiveRun, SetUpError } from './interactive-run.ts';
 import { requireInteger } from './options.ts';
-import { createSimulatedFetch } from './simulated-fetch.ts';
 
 /**
  * The result of an operation. `failed` means that it definitely had no effect. `unknown` means that it may

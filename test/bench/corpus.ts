@@ -1,9 +1,16 @@
-/** The CPU time until each search finds each bug of the corpus. `test/corpus/README.md` describes the variables. */
+/** The CPU time until each search finds each bug of the corpus. `test/tester/corpus/README.md` describes the variables. */
 import { createHash } from 'node:crypto';
 import { appendFileSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { BUGS, CORPUS_FOLDER, NO_BUG, STORE_NAMES, type StoreName, writeScenario } from '../corpus/stores.ts';
+import {
+  BUGS,
+  CORPUS_FOLDER,
+  NO_BUG,
+  STORE_NAMES,
+  type StoreName,
+  writeScenario,
+} from '../tester/corpus/stores.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import type { Figure } from './measure.ts';
 import { SEARCHES, type TimedOutcome, timeSearch } from './time-search.ts';

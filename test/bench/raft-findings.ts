@@ -12,7 +12,7 @@ import {
   RAFT_FOLDER,
   type RaftBug,
   writeRaftScenario,
-} from '../corpus/raft/raft-store.ts';
+} from '../tester/corpus/raft/raft-store.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import type { Figure } from './measure.ts';
 

@@ -38,7 +38,7 @@ needs('clang++', LINUX).serial('a missing return does not trap under clang', (t)
     join(folder, 'Application.cpp'),
     '#include <stdio.h>\nvoid makeMistake(int, int);\nint main() { makeMistake(1, 1); puts("returned"); }',
   );
-  const script = `import { buildSolution } from './src/systems/course/build.ts';
+  const script = `import { buildSolution } from './src/course/solution/build.ts';
     process.stdout.write(buildSolution(process.argv[1], 'framework'));`;
   const program = execFileSync(process.execPath, ['--input-type=module', '-e', script, folder], {
     cwd: repositoryRoot,

@@ -41,7 +41,7 @@ const REASONS = {
   'check/recovery/panics.ts': [
     ['excused', 'a server may stop on a fault that it cannot handle, and `recovery` demands its return'],
   ],
-  'cli/tester/explore-services.ts': [['does not promise', ASKED]],
+  'tester/cli/explore-services.ts': [['does not promise', ASKED]],
   'cli/parse-set.ts': [
     ["Orrery's own", TOOL],
     ['is older than', TOOL],

@@ -16,11 +16,11 @@ import { findScripts } from '../../sim/scenario/scenario.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import type { Played } from '../../sim/world/simulation-options.ts';
 import { listRemarks } from '../../store/simulated/idle-settings.ts';
+import type { FailureText } from '../../tester/cli/run/format-failed-run.ts';
+import { RunProgress } from '../../tester/cli/run/run-progress.ts';
 import { err } from '../output.ts';
 import { createActDetails } from './act-details.ts';
-import type { FailureText } from './format-failed-run.ts';
 import { type FinishedRun, RUN_FORMATTERS } from './run-formatter.ts';
-import { RunProgress } from './run-progress.ts';
 
 const MAX_FAILURE_LINES = 60;
 

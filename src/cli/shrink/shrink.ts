@@ -27,6 +27,7 @@ import type { ShrinkOptions } from '../../runner/shrink/shrink.ts';
 import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';
 import type { Wording } from '../../sim/trace/format/wording.ts';
+import { withFinding } from '../../tester/cli/race/with-finding.ts';
 import { narrowScenario, toFileName } from '../../tester/race/finding-scenario.ts';
 import { formatScheduleSize } from '../../tester/race/report/race.ts';
 import { shrinkSchedule } from '../../tester/race/shrink-schedule.ts';
@@ -36,7 +37,6 @@ import type { OpenedRun } from '../open-run.ts';
 import { openRun, type RunTarget, warnIfRunDiffers } from '../open-run.ts';
 import { err, out, warn } from '../output.ts';
 import { ProgressLine } from '../progress-line.ts';
-import { withFinding } from '../tester/race/with-finding.ts';
 
 const FILE_ADVICE = 'choose another file with --out FILE';
 

@@ -5,13 +5,13 @@ import type { Scenario } from '../../sim/scenario/scenario.ts';
 import { ObservedHosting } from '../../store/facts/observed-hosting.ts';
 import { OwnNodeObserver } from '../../store/own/own-node-observer.ts';
 import type { StoreNode } from '../../store/simulated/store-node.ts';
-import { MaelstromHosting } from '../../systems/maelstrom/maelstrom-hosting.ts';
-import type { MaelstromNode } from '../../systems/maelstrom/maelstrom-protocol.ts';
 import type { OwnNode } from '../../systems/protocol/own-node.ts';
 import { OwnNodeHosting } from '../../systems/protocol/own-node-hosting.ts';
 import { ProtocolHosting } from '../../systems/protocol/protocol-hosting.ts';
 import { ProtocolNode } from '../../systems/protocol/protocol-node.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
+import { MaelstromHosting } from '../../tester/maelstrom/maelstrom-hosting.ts';
+import type { MaelstromNode } from '../../tester/maelstrom/maelstrom-protocol.ts';
 import { connectClients } from './connect-clients.ts';
 import type { System } from './system.ts';
 

@@ -4,11 +4,11 @@
 import { type App, createApp } from 'vue';
 import { parseRecordedRun } from '../../runner/report/recording/recorded-run.ts';
 import type { HistoryReport } from '../../runner/report/terminal/history-report.ts';
+import ReportedServices from '../../tester/web/reported-services.vue';
 import { decompressText } from '../link/compress.ts';
 import HistoryApp from './history-app.vue';
 import RecordedApp from './recorded-app.vue';
 import { RecordedSource } from './recorded-source.ts';
-import ReportedServices from './reported-services.vue';
 import { appendChangeFlag, type RunMetadata } from './run-metadata.ts';
 import '../style/theme.css';
 import './print.css';

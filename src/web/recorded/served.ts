@@ -2,11 +2,11 @@
 
 import { createApp } from 'vue';
 import { parseRecordedRun } from '../../runner/report/recording/recorded-run.ts';
+import ServedServices from '../../tester/web/served-services.vue';
 import { fetchRun } from './fetch-run.ts';
 import RecordedApp from './recorded-app.vue';
 import { RecordedSource } from './recorded-source.ts';
 import type { RunMetadata } from './run-metadata.ts';
-import ServedServices from './served-services.vue';
 import '../style/fonts.css';
 import '../style/theme.css';
 

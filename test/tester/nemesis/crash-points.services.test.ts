@@ -6,7 +6,7 @@ import { formatScenario } from '../../../src/runner/open/parse/format-scenario.t
 import { runAndJudge } from '../../../src/runner/run/judge-run.ts';
 import { findScripts } from '../../../src/sim/scenario/scenario.ts';
 import { isTried } from '../../../src/tester/nemesis/tried-points.ts';
-import { CORPUS_FOLDER } from '../../corpus/stores.ts';
+import { CORPUS_FOLDER } from '../corpus/stores.ts';
 import { runFirstOfRow } from '../grade/search/run-row.ts';
 import { loadCluster, runCluster } from '../services/hosting/small-cluster.ts';
 import { toCall } from './mock-cluster.ts';

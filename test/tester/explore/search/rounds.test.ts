@@ -11,8 +11,8 @@ import { withRoundsPlan } from '../../../../src/tester/explore/search/rounds/pla
 import type { Trial } from '../../../../src/tester/explore/search/trial.ts';
 import { runApplication, temporaryFolder } from '../../../cli/application.ts';
 import { follow } from '../../../cli/follow.ts';
-import { writeRaftScenario } from '../../../corpus/raft/raft-store.ts';
 import { needs, TRACER } from '../../../needs.ts';
+import { writeRaftScenario } from '../../corpus/raft/raft-store.ts';
 import { writeProject } from '../../services/hosting/run-project.ts';
 import {
   allowStaleReads,

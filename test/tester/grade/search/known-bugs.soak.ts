@@ -4,8 +4,8 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
 import { runApplication, temporaryFolder } from '../../../cli/application.ts';
-import { compileRaft, writeRaftScenario } from '../../../corpus/raft/raft-store.ts';
 import { readPage } from '../../../docs/pages.ts';
+import { compileRaft, writeRaftScenario } from '../../corpus/raft/raft-store.ts';
 
 function grade(folder, ...args) {
   const [table] = JSON.parse(runApplication(['grade', ...args, '--json'], folder, {}, 900_000).stdout).stores;

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { formatSaveCommand } from '../../../../../src/cli/tester/replay/find-step.ts';
+import { formatSaveCommand } from '../../../../../src/tester/cli/replay/find-step.ts';
 import { formatStoreScenario, SERVE } from '../../../grade/search/stores.ts';
 import { runFailure } from './run-failure.ts';
 

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { formatSaveCommand } from '../../../../../src/cli/tester/replay/find-step.ts';
+import { formatSaveCommand } from '../../../../../src/tester/cli/replay/find-step.ts';
 import { quoteExchange } from '../../../../../src/tester/services/explain/trail/quote-hosts.ts';
 import { parse } from '../../../grade/search/mock-grading.ts';
 import { formatStoreScenario, LOG_STORE, SERVE } from '../../../grade/search/stores.ts';

@@ -94,7 +94,7 @@ for (const [bug, row] of [
     const text = `services: { db: { port: 8000, command: ./store ${bug} 8000 } }
 workload: { tcp: { put: 'SET {key} {value}', read: 'GET {key}' } }
 swarm: { rounds: 6 }`;
-    const source = readFileSync(join(repositoryRoot, 'test/corpus/threads/store.c'), 'utf8');
+    const source = readFileSync(join(repositoryRoot, 'test/tester/corpus/threads/store.c'), 'utf8');
     const file = writeProject(t, text, { 'store.c': source });
     execSync(CC, { cwd: dirname(file) });
     await useTestcase(t, file, ({ build, buildWith }) => {

@@ -1,0 +1,38 @@
+/** Implements `simulate({ faults: 'explore' })`. */
+
+import type { TestRun } from '../../api/simulated-world.ts';
+import { toAimFields } from '../../sim/scenario/faults/aimed/entry.ts';
+import { renameHosts } from '../../sim/scenario/format/rename-hosts.ts';
+import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { nameServiceHosts } from '../../sim/scenario/services.ts';
+import type { SimulationOptions } from '../../sim/world/simulation-options.ts';
+import { exploreFaults } from '../explore/search/explore-faults.ts';
+import { createSurvey, summarize, type Trial, toOptional, withTrial } from '../explore/search/trial.ts';
+
+/** No clock limits the search, so that a test does the same on every machine. */
+const MAX_RUNS = 5000;
+
+/**
+ * @param runAndCheck rejects if the run fails. `reproduce` names the options that repeat it
+ * @throws Error if the search could not try all single faults
+ */
+export async function exploreTest(
+  build: (seed: number) => Scenario,
+  { seed, patience }: { readonly seed: number; readonly patience: number },
+  runAndCheck: (scenario: Scenario, reproduce: string, options: SimulationOptions) => Promise<TestRun>,
+): Promise<void> {
+  const runTrial = async (planned: Trial) => {
+    const trial = toOptional(planned);
+    const scenario = withTrial(build(trial.seed), trial);
+    const names = nameServiceHosts(scenario.hosts);
+    const entries = JSON.stringify(trial.faults.map((fault) => renameHosts(toAimFields(fault), names)));
+    const reproduce = `the options seeds: [${trial.seed}, ${trial.seed}], expect: { 'no-hang': 'holds' }, faults: ${entries}`;
+    const survey = createSurvey();
+    const { events } = await runAndCheck(scenario, reproduce, { survey });
+    // The caller keeps track of goals, those of the test included.
+    return { ...summarize(scenario, trial, survey, events, []), unreached: [] };
+  };
+  const isOutOfBudget = (runCount: number): boolean => runCount >= MAX_RUNS;
+  const { doubts } = await exploreFaults({ seed, runners: [runTrial], isOutOfBudget, patience });
+  if (doubts.length > 0) throw new Error(`the exploration is undecided: ${doubts.join('; ')}`);
+}
