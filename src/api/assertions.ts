@@ -4,7 +4,7 @@
  * with a command they write to the simulator. Anywhere else, such as in production, they do nothing.
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { toGoal } from '../sim/scenario/goal.ts';
+import { toGoal } from '../scenario/goal.ts';
 import { CustomProtocolError, NEVER_TRUE } from '../systems/sandbox/custom-protocol-error.ts';
 import {
   createEventuallyPredicate,

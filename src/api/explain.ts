@@ -8,7 +8,7 @@ import { PLAIN } from '../runner/report/terminal/paint.ts';
 import { formatSteps, wrapText } from '../runner/report/terminal/story.ts';
 import { createWording } from '../runner/run/create-wording.ts';
 import type { JudgedRow } from '../runner/run/judge.ts';
-import { CHECKER_NAMES } from '../sim/scenario/expectation.ts';
+import { CHECKER_NAMES } from '../scenario/expectation.ts';
 import type { TraceEvent } from '../sim/trace/event.ts';
 import type { ServicesStory } from '../tester/services/explain/tell-services.ts';
 import { formatTrafficStory } from '../tester/services/report/traffic-story.ts';

@@ -8,9 +8,9 @@ import { badInput } from '../base/os/user-error.ts';
 import { recordRun } from '../runner/explain/recording.ts';
 import { simulate } from '../runner/run/simulate.ts';
 import { describeEvent } from '../runner/run/trace.ts';
-import type { Protocol, ProtocolClass } from '../sim/scenario/protocol.ts';
-import type { ProtocolProgram } from '../sim/scenario/protocol-program.ts';
-import type { Scenario } from '../sim/scenario/scenario.ts';
+import type { Protocol, ProtocolClass } from '../scenario/protocol.ts';
+import type { ProtocolProgram } from '../scenario/protocol-program.ts';
+import type { Scenario } from '../scenario/scenario.ts';
 import { startProtocol } from '../systems/protocol/start-protocol.ts';
 import { type Frame, formatFrame, parseStack } from './stack-frames.ts';
 

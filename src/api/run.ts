@@ -12,7 +12,7 @@ import { PLAIN } from '../runner/report/terminal/paint.ts';
 import { ClientHistory, chooseHistoryModel } from '../runner/run/client-history.ts';
 import { simulate } from '../runner/run/simulate.ts';
 import { dropSnapshots } from '../runner/run/snapshots.ts';
-import type { Scenario as InternalScenario } from '../sim/scenario/scenario.ts';
+import type { Scenario as InternalScenario } from '../scenario/scenario.ts';
 import type { RareEvent, TraceEvent } from '../sim/trace/event.ts';
 import { CustomProtocolError } from '../systems/sandbox/custom-protocol-error.ts';
 import { runsServices } from '../tester/scenario/runs-services.ts';

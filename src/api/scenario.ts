@@ -1,4 +1,4 @@
-import type { Handlers, NodeContext } from '../sim/scenario/protocol.ts';
+import type { Handlers, NodeContext } from '../scenario/protocol.ts';
 import type { ProgramCommand, ScenarioFields } from './scenario-fields.ts';
 
 /**

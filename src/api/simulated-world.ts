@@ -6,9 +6,9 @@
 import { type Operation, type OperationResult, writtenValue } from '../base/model/operation.ts';
 import { runInMacrotask } from '../base/os/run-in-macrotask.ts';
 import { badUsage } from '../base/os/user-error.ts';
-import { SIGNAL_NAMES } from '../sim/scenario/faults/hosts/host-controls.ts';
-import type { Scenario } from '../sim/scenario/scenario.ts';
-import { nameServiceHosts } from '../sim/scenario/services.ts';
+import type { Scenario } from '../scenario/scenario.ts';
+import { nameServiceHosts } from '../scenario/services.ts';
+import { SIGNAL_NAMES } from '../sim/acts/host-controls.ts';
 import type { RareEvent } from '../sim/trace/event.ts';
 import type { SimulationOptions } from '../sim/world/simulation-options.ts';
 import { createSimulatedFetch } from '../tester/api/simulated-fetch.ts';

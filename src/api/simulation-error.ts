@@ -8,7 +8,7 @@ import { formatRunCommand } from '../runner/open/run-command.ts';
 import { PLAIN } from '../runner/report/terminal/paint.ts';
 import { runUntilFailure } from '../runner/run/run-until-failure.ts';
 import { simulate } from '../runner/run/simulate.ts';
-import type { Scenario as InternalScenario } from '../sim/scenario/scenario.ts';
+import type { Scenario as InternalScenario } from '../scenario/scenario.ts';
 import type { RareEvent } from '../sim/trace/event.ts';
 import { listFaultPeriods } from '../sim/trace/fault-periods.ts';
 import { hostNumber } from '../sim/world/node-ids.ts';

@@ -9,7 +9,7 @@ import { locateTestcase } from '../runner/open/examples.ts';
 import { findTestcaseOfRun, INJECTED_FAULTS_FILE, readSavedRun } from '../runner/open/saved-run.ts';
 import type { Testcase } from '../runner/open/testcase.ts';
 import { getVariation, type Variation } from '../runner/run/variation.ts';
-import type { Scenario } from '../sim/scenario/scenario.ts';
+import type { Scenario } from '../scenario/scenario.ts';
 import { loadTestcase } from '../tester/load.ts';
 
 /** A reproducible run: a testcase built for one seed. */

@@ -2,7 +2,7 @@ import { catchError } from '../base/lib/attempt.ts';
 import { joinWithAnd } from '../base/lib/words.ts';
 import { SETTING_NAMES } from '../runner/open/parse/scenario-file.ts';
 import type { Testcase } from '../runner/open/testcase.ts';
-import { ScenarioError } from '../sim/scenario/scenario-error.ts';
+import { ScenarioError } from '../scenario/scenario-error.ts';
 import { resolveSettings } from '../store/node/profiles.ts';
 import { loadTestcase } from '../tester/load.ts';
 

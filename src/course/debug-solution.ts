@@ -8,7 +8,7 @@ import { findTestcases } from '../runner/open/find.ts';
 import { CLASSIC_EXTENSIONS } from '../runner/open/parse/testcase.ts';
 import { simulate } from '../runner/run/simulate.ts';
 import type { Variation } from '../runner/run/variation.ts';
-import { needsStore } from '../sim/scenario/scenario.ts';
+import { needsStore } from '../scenario/scenario.ts';
 import { CustomProtocolError } from '../systems/sandbox/custom-protocol-error.ts';
 import { loadTestcase } from '../tester/load.ts';
 import { buildSolution } from './solution/build.ts';

@@ -6,9 +6,9 @@ import { createLoader, createTestcase, type HostedCode, loadProtocol } from '../
 import type { ParsedTestcase } from '../runner/open/parse/testcase.ts';
 import type { Testcase, TestcaseText } from '../runner/open/testcase.ts';
 import type { NewRun } from '../runner/run/system.ts';
-import type { ProtocolProgram } from '../sim/scenario/protocol-program.ts';
-import type { ExternalSystem } from '../sim/scenario/scenario.ts';
-import { findScripts } from '../sim/scenario/scenario.ts';
+import type { ProtocolProgram } from '../scenario/protocol-program.ts';
+import type { ExternalSystem } from '../scenario/scenario.ts';
+import { findScripts } from '../scenario/scenario.ts';
 import { ProgramError } from '../systems/process/program-error.ts';
 import { Interpreter } from './nemesis/interpreter.ts';
 import { SERVICES, TESTER_EXTENSION } from './scenario/extension.ts';

@@ -12,7 +12,7 @@ import type { SweepJob } from '../runner/search/sweep/batch-feeder.ts';
 import { createBatchRunner } from '../runner/search/sweep/run-batch.ts';
 import { createSeedRunner } from '../runner/search/sweep/seed-runner.ts';
 import { runShrinkTask, type ShrinkTask } from '../runner/search/sweep/shrink-seed.ts';
-import type { Baseline } from '../sim/scenario/baseline.ts';
+import type { Baseline } from '../scenario/baseline.ts';
 import { withoutSnapshots } from '../systems/process/snapshot-switch.ts';
 import { createExploreExecutor } from './explore/explore-tasks.ts';
 import { createGradeExecutor } from './grade/grade-tasks.ts';

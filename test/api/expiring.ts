@@ -1,4 +1,4 @@
-import type { Protocol } from '../../src/sim/scenario/protocol.ts';
+import type { Protocol } from '../../src/scenario/protocol.ts';
 
 const later = (action: () => void, ms: number) => setTimeout(action, ms);
 

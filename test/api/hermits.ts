@@ -1,5 +1,5 @@
 import type { Scenario } from '../../src/api/scenario.ts';
-import type { Protocol } from '../../src/sim/scenario/protocol.ts';
+import type { Protocol } from '../../src/scenario/protocol.ts';
 
 /** Each node keeps what it is told, and tells nobody: a read elsewhere finds an older value. */
 export const hermit: Protocol = (node) => {

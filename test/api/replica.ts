@@ -1,4 +1,4 @@
-import type { ClientRequest, Handlers, NodeContext } from '../../src/sim/scenario/protocol.ts';
+import type { ClientRequest, Handlers, NodeContext } from '../../src/scenario/protocol.ts';
 
 interface Write {
   readonly key: string;

@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { runInNewContext } from 'node:vm';
 import test from 'ava';
 import { run, type Scenario, simulate } from '../../src/api/index.ts';
-import type { Protocol } from '../../src/sim/scenario/protocol.ts';
+import type { Protocol } from '../../src/scenario/protocol.ts';
 import { temporaryFolder } from '../cli/application.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import { expiring } from './expiring.ts';

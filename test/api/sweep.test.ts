@@ -1,7 +1,7 @@
 import test from 'ava';
 import { run, sweep } from '../../src/api/index.ts';
 import { must } from '../../src/base/lib/assert.ts';
-import type { Protocol } from '../../src/sim/scenario/protocol.ts';
+import type { Protocol } from '../../src/scenario/protocol.ts';
 import { hermit, hermits } from './hermits.ts';
 import { sweepErrorOf } from './sweep-error-of.ts';
 

@@ -1,7 +1,7 @@
 import { key } from '../../src/base/model/ids.ts';
 import { simulate } from '../../src/runner/run/simulate.ts';
-import type { Action } from '../../src/sim/scenario/act.ts';
-import type { Scenario } from '../../src/sim/scenario/scenario.ts';
+import type { Scenario } from '../../src/scenario/scenario.ts';
+import type { Action } from '../../src/sim/acts/act.ts';
 import type { TraceEvent } from '../../src/sim/trace/event.ts';
 import type { AnyMessage } from '../../src/sim/trace/kinds.ts';
 import { Ring } from '../../src/store/node/core/ring/ring.ts';

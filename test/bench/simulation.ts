@@ -1,7 +1,7 @@
 import { simulate } from '../../src/runner/run/simulate.ts';
 import { playSimulation } from '../../src/runner/run/simulation.ts';
 import { TRACE_FORMAT } from '../../src/runner/run/trace.ts';
-import type { Scenario } from '../../src/sim/scenario/scenario.ts';
+import type { Scenario } from '../../src/scenario/scenario.ts';
 import { Recorder } from '../../src/sim/trace/recorder.ts';
 import { buildClassic } from '../../src/store/classic/conf/build.ts';
 import { parseClassic } from '../../src/store/classic/conf/testcase.ts';

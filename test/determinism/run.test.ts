@@ -1,7 +1,7 @@
 import test from 'ava';
 import { simulate } from '../../src/runner/run/simulate.ts';
 import { playSimulation } from '../../src/runner/run/simulation.ts';
-import type { Scenario } from '../../src/sim/scenario/scenario.ts';
+import type { Scenario } from '../../src/scenario/scenario.ts';
 import { createAuditedRecorder } from '../sim/world/audited-recorder.ts';
 import { classicTestcases, digestOf, testcaseNamed } from './digests.ts';
 import { SEALED_SEED_COUNT, sealedRuns } from './sealed-runs.ts';

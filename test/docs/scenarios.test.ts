@@ -1,7 +1,7 @@
 import test from 'ava';
 import { createFileSchema } from '../../src/runner/open/parse/scenario-file.ts';
-import { MAX_HOST_COUNT } from '../../src/sim/scenario/file/cluster-fields.ts';
-import { createOutline } from '../../src/sim/scenario/file/outline.ts';
+import { MAX_HOST_COUNT } from '../../src/scenario/file/cluster-fields.ts';
+import { createOutline } from '../../src/scenario/file/outline.ts';
 import { TESTER_FIELDS } from '../../src/tester/scenario/file/tester-fields.ts';
 import { readScenarioFile } from '../../src/tester/scenario/read.ts';
 import { blocksIn } from './markdown.ts';

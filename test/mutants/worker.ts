@@ -3,7 +3,7 @@ import type { Failure } from '../../src/runner/explain/identity/failures.ts';
 import { formatScenario } from '../../src/runner/open/parse/format-scenario.ts';
 import { shrink } from '../../src/runner/shrink/shrink.ts';
 import type { Size } from '../../src/runner/shrink/size.ts';
-import type { Scenario } from '../../src/sim/scenario/scenario.ts';
+import type { Scenario } from '../../src/scenario/scenario.ts';
 import { type Catch, runHunt } from './hunt.ts';
 import type { Hunt } from './hunts/hunt-plan.ts';
 import { HUNTS } from './subjects.ts';

@@ -32,7 +32,7 @@ test('the formatter rewrites code, and leaves Markdown and YAML as they are', (t
 test('the linter finds a clock in a pure folder, and a circle of types', (t) => {
   const { stdout } = runBiome(t, ['lint', '--reporter=github'], {
     'src/store/node/clock.ts': 'export const now = Temporal.Now.instant();',
-    'src/store/server/clock.ts': 'export const now = Temporal.Now.instant();',
+    'src/cluster/server/clock.ts': 'export const now = Temporal.Now.instant();',
     'src/web/a.ts': "import type { B } from './b.vue'; export type A = B[];",
     'src/web/b.vue': `<script lang="ts">\nimport type { A } from './a.ts'; export type B = A[];\n</script>`,
   });

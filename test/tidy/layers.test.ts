@@ -89,7 +89,7 @@ const violations: readonly (readonly [file: string, text: string, fault: RegExp]
     /may not import sim.trace/,
   ],
   [
-    'src/store/server/a.ts',
+    'src/cluster/server/a.ts',
     "const a = await import('../../sim/world/world.ts');",
     /may not import sim.world/,
   ],
@@ -122,7 +122,7 @@ test('permitted imports are accepted', (t) => {
     ],
     ['src/base/lib/random.ts', "import seedrandom from 'seedrandom';"],
     [
-      'src/store/server/grpc/peer.ts',
+      'src/cluster/server/grpc/peer.ts',
       "import grpc from '@grpc/grpc-js'; import { open } from 'node:fs/promises';",
     ],
     ['src/cli/main.ts', "import { hideBin } from 'yargs/helpers';"],

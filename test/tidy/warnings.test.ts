@@ -141,8 +141,8 @@ const REASONS = {
     ['describeFailover', SETTING],
     ['operations has no effect', SETTING],
   ],
-  'sim/scenario/placeholders.ts': [['is not filled in', SETTING]],
-  'sim/scenario/shell-syntax.ts': [
+  'scenario/placeholders.ts': [['is not filled in', SETTING]],
+  'scenario/shell-syntax.ts': [
     ['advice', SETTING],
     ['are sent as they stand', SETTING],
   ],

@@ -6,14 +6,14 @@
 import { must } from '../../base/lib/assert.ts';
 import { canonicalJson, type Json as Value } from '../../base/lib/json.ts';
 import { scenarioJsonSchema } from '../../runner/open/parse/scenario-help.ts';
-import { CHECKER_MEANINGS } from '../../sim/scenario/expectation.ts';
-import { MAX_HOST_COUNT } from '../../sim/scenario/file/cluster-fields.ts';
-import { createEntrySchemas } from '../../sim/scenario/file/fault-field.ts';
-import { createHostSchemas } from '../../sim/scenario/file/hosts.ts';
-import { latency } from '../../sim/scenario/file/network-fields.ts';
-import { createOutline, toJsonSchema } from '../../sim/scenario/file/outline.ts';
-import { share } from '../../sim/scenario/file/scalars.ts';
-import type { Json } from '../../sim/scenario/file/schema-builders.ts';
+import { CHECKER_MEANINGS } from '../../scenario/expectation.ts';
+import { createHostSchemas } from '../../scenario/fields/hosts.ts';
+import { latency } from '../../scenario/fields/network-fields.ts';
+import { share } from '../../scenario/fields/scalars.ts';
+import type { Json } from '../../scenario/fields/schema-builders.ts';
+import { MAX_HOST_COUNT } from '../../scenario/file/cluster-fields.ts';
+import { createEntrySchemas } from '../../scenario/file/fault-field.ts';
+import { createOutline, toJsonSchema } from '../../scenario/file/outline.ts';
 import { TESTER_FIELDS } from '../../tester/scenario/file/tester-fields.ts';
 
 /** What a JSON Schema says of one field. */

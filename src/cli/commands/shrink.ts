@@ -1,6 +1,6 @@
 import { parseDuration, parseInteger } from '../../base/os/parse-number.ts';
 import { badUsage } from '../../base/os/user-error.ts';
-import { CHECKER_NAMES } from '../../sim/scenario/expectation.ts';
+import { CHECKER_NAMES } from '../../scenario/expectation.ts';
 import {
   defineCommand,
   formatExamples,

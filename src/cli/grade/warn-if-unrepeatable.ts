@@ -3,7 +3,7 @@ import { InternalError } from '../../runner/open/internal-error.ts';
 import { formatRunCommand } from '../../runner/open/run-command.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
 import { simulate } from '../../runner/run/simulate.ts';
-import { hasNodeProcesses } from '../../sim/scenario/protocol-program.ts';
+import { hasNodeProcesses } from '../../scenario/protocol-program.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 import { err } from '../output.ts';
 

@@ -2,9 +2,9 @@ import { joinWithAnd } from '../../base/lib/words.ts';
 import { describeFault } from '../../runner/explain/steps/describe-fault.ts';
 import type { ActDetails } from '../../runner/report/terminal/act-formatter.ts';
 import { createWording } from '../../runner/run/create-wording.ts';
-import { isStandby } from '../../sim/scenario/actions.ts';
-import { formatSelector } from '../../sim/scenario/faults/format-fault.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { isStandby } from '../../scenario/actions.ts';
+import { formatSelector } from '../../scenario/faults/format-fault.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 

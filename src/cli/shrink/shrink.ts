@@ -24,7 +24,7 @@ import { formatKey } from '../../runner/search/accepted/failure-key.ts';
 import { type ShrunkTestcase, shrinkFailure } from '../../runner/search/sweep/shrink-run.ts';
 import { formatRegressionName } from '../../runner/shrink/regression.ts';
 import type { ShrinkOptions } from '../../runner/shrink/shrink.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';
 import type { Wording } from '../../sim/trace/format/wording.ts';
 import { withFinding } from '../../tester/cli/race/with-finding.ts';

@@ -1,6 +1,6 @@
 import { cpSync, existsSync, lstatSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Act } from '../../sim/scenario/act.ts';
+import type { Act } from '../../sim/acts/act.ts';
 
 /** The data folders of all nodes at one moment. */
 interface Backup {

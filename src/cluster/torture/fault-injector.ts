@@ -2,11 +2,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { missing } from '../../base/lib/assert.ts';
 import { draw, openStream, scale } from '../../base/lib/random.ts';
 import type { Key } from '../../base/model/ids.ts';
-import type { Act } from '../../sim/scenario/act.ts';
-import { getHostFault } from '../../sim/scenario/faults/host-faults.ts';
-import type { HostControls } from '../../sim/scenario/faults/hosts/host-controls.ts';
-import type { LinkFault } from '../../sim/scenario/faults/link-faults.ts';
-import type { HostSelector } from '../../sim/scenario/host-selector.ts';
+import { getHostFault } from '../../scenario/faults/host-faults.ts';
+import type { LinkFault } from '../../scenario/faults/link-faults.ts';
+import type { Act } from '../../sim/acts/act.ts';
+import type { HostControls } from '../../sim/acts/host-controls.ts';
+import type { HostSelector } from '../../sim/acts/host-selector.ts';
 import { selectHosts } from '../../sim/world/select-hosts.ts';
 import type { Host, RealCluster } from './real-cluster.ts';
 

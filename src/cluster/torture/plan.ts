@@ -1,6 +1,6 @@
-import type { HostPlan, Scenario, SettingsOverrides } from '../../sim/scenario/scenario.ts';
-import { runsBuiltInStore } from '../../sim/scenario/scenario.ts';
-import { isAtomicKind, type WorkloadPlan } from '../../sim/scenario/workload.ts';
+import type { HostPlan, Scenario, SettingsOverrides } from '../../scenario/scenario.ts';
+import { runsBuiltInStore } from '../../scenario/scenario.ts';
+import { isAtomicKind, type WorkloadPlan } from '../../sim/workloads/workload-plan.ts';
 import { getLastActNumber, repeatActs } from './repeat-acts.ts';
 import { TortureError } from './torture-error.ts';
 

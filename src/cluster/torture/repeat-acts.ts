@@ -1,7 +1,7 @@
-import type { Act, Action } from '../../sim/scenario/act.ts';
-import { endsFaultOf, isFaultEnding } from '../../sim/scenario/faults/end-acts.ts';
-import { getHostFault } from '../../sim/scenario/faults/host-faults.ts';
-import type { HostSelector } from '../../sim/scenario/host-selector.ts';
+import { endsFaultOf, isFaultEnding } from '../../scenario/faults/end-acts.ts';
+import { getHostFault } from '../../scenario/faults/host-faults.ts';
+import type { Act, Action } from '../../sim/acts/act.ts';
+import type { HostSelector } from '../../sim/acts/host-selector.ts';
 
 export interface Repetition {
   readonly roundCount: number;

@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { nodeId } from '../../base/model/ids.ts';
 import { tick } from '../../base/model/time.ts';
+import type { Act } from '../../sim/acts/act.ts';
 import { startAtomicClients } from '../../sim/clients/atomic-clients.ts';
 import { Clients, getLastOperationTick } from '../../sim/clients/clients.ts';
-import type { Act } from '../../sim/scenario/act.ts';
-import { isAtomicKind } from '../../sim/scenario/workload.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
+import { isAtomicKind } from '../../sim/workloads/workload-plan.ts';
 import { RandomStreams } from '../../sim/world/random-streams.ts';
 import { LiveClientsWorld } from './clients-world.ts';
 import { planBackupTicks } from './disk-backups.ts';

@@ -3,7 +3,7 @@ import { must } from '../../base/lib/assert.ts';
 import { joinWithAnd } from '../../base/lib/words.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
 import type { Verdict } from '../../runner/run/verdict.ts';
-import { needsStore } from '../../sim/scenario/scenario.ts';
+import { needsStore } from '../../scenario/scenario.ts';
 import { LogGrader } from '../../store/classic/run-grader.ts';
 import { describeCompiler } from '../solution/compiler.ts';
 import { listMissingFrameworkFiles } from '../solution/own-framework.ts';

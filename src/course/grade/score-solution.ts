@@ -13,7 +13,7 @@ import type { Testcase } from '../../runner/open/testcase.ts';
 import { formatFactWarnings } from '../../runner/run/format-facts.ts';
 import { simulate } from '../../runner/run/simulate.ts';
 import { getPointsVerdict, type Verdict } from '../../runner/run/verdict.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import { LogGrader, type Rules } from '../../store/classic/run-grader.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 import { buildSolution } from '../solution/build.ts';

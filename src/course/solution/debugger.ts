@@ -4,7 +4,7 @@ import { rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { quote } from '../../base/os/quote.ts';
 import { badUsage } from '../../base/os/user-error.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import { createEnvironment } from '../../systems/process/environment.ts';
 import { tryFindProgram } from '../../systems/process/find-program.ts';
 import { confineProgram, findConfinementObstacle } from './confinement.ts';

@@ -6,7 +6,7 @@
  * receiver takes it, which may be sooner than in the trace. A packet may also point to its sender's member list, so it
  * tells the members that the sender can know by the end of the tick in which it arrives.
  */
-import { type StateFinding, UNTOLD_KNOWLEDGE } from '../../sim/scenario/own-node.ts';
+import { type StateFinding, UNTOLD_KNOWLEDGE } from '../../scenario/own-node.ts';
 import { readClaims, readWriter } from './log-lines.ts';
 
 const INTRODUCER = 1;

@@ -4,8 +4,8 @@
  * Points never depend on it. Time is no evidence, since clocks may be skewed, and a request may wait for the store.
  */
 import type { Operation } from '../../base/model/operation.ts';
-import type { SolutionPacket } from '../../sim/scenario/process-program.ts';
-import type { Answer, StoreContext } from '../../sim/scenario/protocol.ts';
+import type { SolutionPacket } from '../../scenario/process-program.ts';
+import type { Answer, StoreContext } from '../../scenario/protocol.ts';
 import type { ResultLine } from './log-lines.ts';
 import { readTransaction } from './packets.ts';
 

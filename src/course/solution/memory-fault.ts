@@ -2,7 +2,7 @@
 import { basename } from 'node:path';
 import { catchError } from '../../base/lib/attempt.ts';
 import { UserError } from '../../base/os/user-error.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import { buildSolution, FRAMEWORK_FILES } from './build.ts';
 import { LIMIT_VARIABLES, LIMITS, listFrames } from './describe-end.ts';
 import { executeFramework } from './own-framework.ts';

@@ -4,7 +4,7 @@ import { closeSync, existsSync, openSync, readFileSync, rmSync, writeFileSync } 
 import { constants } from 'node:os';
 import { join } from 'node:path';
 import { attempt } from '../../base/lib/attempt.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import { createEnvironment } from '../../systems/process/environment.ts';
 import { estimateSlowdown } from '../../systems/sandbox/load/watchdog.ts';
 import { FRAMEWORK_FILES } from './build.ts';

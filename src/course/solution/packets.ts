@@ -1,5 +1,5 @@
 /** Says what the trace shows of a solution's packets, whose bytes stay in its process. */
-import type { SolutionPacket } from '../../sim/scenario/process-program.ts';
+import type { SolutionPacket } from '../../scenario/process-program.ts';
 
 /** The framework's `Message` begins with the transaction, the sender and the index of its kind. */
 const STORE_MESSAGE = /^(?<transaction>-?\d+)::\d+:\d+::(?<index>\d)::(?<field>.*?)(?:::|$)/;

@@ -8,8 +8,8 @@ import type {
   SolutionContext,
   SolutionHandlers,
   Turn,
-} from '../../sim/scenario/process-program.ts';
-import { needsStore, type Scenario } from '../../sim/scenario/scenario.ts';
+} from '../../scenario/process-program.ts';
+import { needsStore, type Scenario } from '../../scenario/scenario.ts';
 import { LazyRecords } from '../../systems/line-protocol/node-handlers.ts';
 import { Knowledge } from './knowledge.ts';
 import { readMemberLine, readResultLine } from './log-lines.ts';

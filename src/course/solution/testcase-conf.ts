@@ -1,5 +1,5 @@
 /** Describes a scenario in the terms of the course's framework. */
-import { needsStore, type Scenario } from '../../sim/scenario/scenario.ts';
+import { needsStore, type Scenario } from '../../scenario/scenario.ts';
 
 /** Returns the lines of a `.conf` file, in the order in which the framework reads them. */
 export function formatConf(scenario: Scenario): string {

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';

@@ -1,7 +1,7 @@
 /** What a system may add to the explanation of its failures. Without it, a failure is told from the trace alone. */
 
 import type { TraceWitness } from '../../check/trace/witness.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import type { PlacedDiskEvent } from '../../sim/trace/disk-event.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import type { PlacedSocketEvent } from '../../sim/trace/socket-event.ts';
@@ -42,7 +42,7 @@ export interface Stall {
   readonly place: string;
 }
 
-declare module '../../sim/scenario/scenario.ts' {
+declare module '../../scenario/scenario.ts' {
   interface ExternalSystem {
     readonly explainer?: Explainer;
   }

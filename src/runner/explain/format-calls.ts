@@ -1,7 +1,7 @@
 import { canonicalJson, isList, type Json } from '../../base/lib/json.ts';
 import type { MessageBody } from '../../check/calls/call-history.ts';
 import type { TraceWitness } from '../../check/trace/witness.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import type { DropReason, TraceEvent } from '../../sim/trace/event.ts';
 import { formatProgramBody, sanitize } from '../../sim/trace/format/name.ts';
 import type { Wording } from '../../sim/trace/format/wording.ts';

@@ -1,5 +1,5 @@
 import type { MessageBody } from '../../check/calls/call-history.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import { formatProgramBody } from '../../sim/trace/format/name.ts';
 import { createWording } from '../run/create-wording.ts';

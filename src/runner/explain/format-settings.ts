@@ -1,8 +1,8 @@
 import { formatCount } from '../../base/lib/words.ts';
 import type { Level } from '../../base/model/operation.ts';
 import { doQuorumsOverlap, getQuorumSize } from '../../base/model/quorums.ts';
-import { describeLatency } from '../../sim/scenario/faults/links/latency.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { describeLatency } from '../../scenario/faults/links/latency.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import { type Coherence, canServe } from '../../store/node/cache/cache-settings.ts';
 import { majorityOfReplicas } from '../../store/node/ownership/owner-count.ts';
 import { resolveSettings } from '../../store/node/profiles.ts';

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import type { SimulationOptions } from '../../sim/world/simulation-options.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 import type { JudgedRow } from '../run/judge.ts';

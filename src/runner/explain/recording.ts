@@ -1,4 +1,4 @@
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import type { JudgedRow, JudgedRun } from '../run/judge.ts';
 import { playRun, type RunRecord, type RunVerdicts } from '../run/judge-run.ts';

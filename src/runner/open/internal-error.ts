@@ -1,7 +1,7 @@
 import { EXIT } from '../../base/os/exit-status.ts';
 import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
 import { UserError } from '../../base/os/user-error.ts';
-import { ScenarioError } from '../../sim/scenario/scenario-error.ts';
+import { ScenarioError } from '../../scenario/scenario-error.ts';
 import { toShortage } from '../../systems/process/shortage.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
 import { TracerError } from '../../systems/sandbox/tracer-error.ts';

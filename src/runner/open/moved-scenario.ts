@@ -1,4 +1,4 @@
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import { relocateScenarioPaths } from '../../systems/protocol/load/relocate.ts';
 import { formatScenario } from './parse/format-scenario.ts';
 

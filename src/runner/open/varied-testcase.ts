@@ -5,12 +5,12 @@ import { formatPercent, parseRatio, type Ratio } from '../../base/lib/ratio.ts';
 import { findSimilarName } from '../../base/lib/similar-name.ts';
 import { applicationCommand } from '../../base/os/home.ts';
 import { badUsage } from '../../base/os/user-error.ts';
-import { buildScenario } from '../../sim/scenario/build.ts';
-import type { FileExtension } from '../../sim/scenario/extension.ts';
-import { SHORTHANDS } from '../../sim/scenario/file/check.ts';
-import type { ScenarioFile } from '../../sim/scenario/file/scenario-fields.ts';
-import { readYaml } from '../../sim/scenario/file/yaml-text.ts';
-import { ScenarioError } from '../../sim/scenario/scenario-error.ts';
+import { buildScenario } from '../../scenario/build.ts';
+import { SHORTHANDS } from '../../scenario/check/check.ts';
+import type { FileExtension } from '../../scenario/extension.ts';
+import type { ScenarioFile } from '../../scenario/file/scenario-fields.ts';
+import { ScenarioError } from '../../scenario/scenario-error.ts';
+import { readYaml } from '../../scenario/yaml/yaml-text.ts';
 import { formatVariationFlags, getVariation, SCENARIO_NAMES, type StatedValues } from '../run/variation.ts';
 import {
   parseScenario,

@@ -1,7 +1,7 @@
 /** The store, own nodes, custom protocols and Maelstrom's programs, as systems under test. */
 
-import type { CustomProtocol, LoadedCode, ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { CustomProtocol, LoadedCode, ProtocolProgram } from '../../scenario/protocol-program.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import { ObservedHosting } from '../../store/facts/observed-hosting.ts';
 import { OwnNodeObserver } from '../../store/own/own-node-observer.ts';
 import type { StoreNode } from '../../store/simulated/store-node.ts';

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import type { StoreTrace } from '../../store/checks/store-trace.ts';
 import type { ClientHistory } from './client-history.ts';
 

@@ -7,9 +7,9 @@ import type { History, Operation as HistoryOperation } from '../../check/history
 import { HistoryBuilder } from '../../check/history/history-builder.ts';
 import type { Verb } from '../../check/history/verb.ts';
 import { getReadValue } from '../../check/trace/trace-index.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { isDeletedKey, listWrites } from '../../sim/scenario/workload.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
+import { isDeletedKey, listWrites } from '../../sim/workloads/workload-plan.ts';
 
 /**
  * The data model of a history: read/write registers (`register`), or keys that are created and deleted

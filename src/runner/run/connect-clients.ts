@@ -3,7 +3,7 @@
 import { Clients, getLastOperationTick } from '../../sim/clients/clients.ts';
 import { aimsAtLeader, LeaderWatch } from '../../sim/clients/leader-watch.ts';
 import { RequestQueue } from '../../sim/clients/request-queue.ts';
-import { findFirstFreeRequestId, isAtomicKind } from '../../sim/scenario/workload.ts';
+import { findFirstFreeRequestId, isAtomicKind } from '../../sim/workloads/workload-plan.ts';
 import { AtomicRequests } from '../../store/simulated/atomic-requests.ts';
 import { FinalReads } from './recovery/final-reads.ts';
 import type { NewRun } from './system.ts';

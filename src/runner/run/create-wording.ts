@@ -1,6 +1,6 @@
 import { joinWithAnd } from '../../base/lib/words.ts';
-import { listHostNames } from '../../sim/scenario/host-names.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { listHostNames } from '../../scenario/host-names.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import { NODE_WORDING, type Wording } from '../../sim/trace/format/wording.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 import { runsMaelstrom } from './scenario-kind.ts';

@@ -4,7 +4,7 @@ import type { ErrorCause } from '../../base/lib/error-cause.ts';
 import { hashText } from '../../base/lib/hash.ts';
 import { removeTerminalCodes } from '../../base/lib/terminal-codes.ts';
 import { maskVaryingWords } from '../../base/lib/varying-words.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 
 /** Its cause is as the program has printed it, with numbers and secrets. */

@@ -3,7 +3,7 @@
 import { majorityOf } from '../../base/lib/numbers.ts';
 import { formatCount, formatRanges } from '../../base/lib/words.ts';
 import { doQuorumsOverlap, getQuorumSize } from '../../base/model/quorums.ts';
-import { SETTLE_TICKS } from '../../sim/scenario/own-node.ts';
+import { SETTLE_TICKS } from '../../scenario/own-node.ts';
 import type { RunFacts } from './simulate.ts';
 
 export type FactLine = readonly [label: string, text: string];

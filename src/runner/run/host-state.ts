@@ -1,7 +1,7 @@
 import type { Key } from '../../base/model/ids.ts';
 import type { Tick } from '../../base/model/time.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import type { ServingNode } from '../../sim/clients/serving-node.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { MemberRow, VisibleRecord } from '../../sim/world/hosted-node.ts';
 import type { World } from '../../sim/world/world.ts';
 import { simulate } from './simulate.ts';

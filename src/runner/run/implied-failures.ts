@@ -1,8 +1,8 @@
 /** The failure of a default check says how to turn that check off. */
 
-import { UNCHECKED } from '../../sim/scenario/expectation.ts';
-import { findStated, formatExpect, isDefault, listPromises } from '../../sim/scenario/promises.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { UNCHECKED } from '../../scenario/expectation.ts';
+import { findStated, formatExpect, isDefault, listPromises } from '../../scenario/promises.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import type { CheckerInput } from './checker-input.ts';
 import { findKeptModel } from './judge-register.ts';
 import type { JudgedRow } from './judged-row.ts';

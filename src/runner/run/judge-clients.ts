@@ -1,6 +1,6 @@
 import type { ClientHost } from '../../check/trace/clients.ts';
-import { findCode, type Scenario } from '../../sim/scenario/scenario.ts';
-import { nameServiceHosts } from '../../sim/scenario/services.ts';
+import { findCode, type Scenario } from '../../scenario/scenario.ts';
+import { nameServiceHosts } from '../../scenario/services.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 
 /** Lists the hosts that the checker `clients` judges. The status of a command is all that it reports. */

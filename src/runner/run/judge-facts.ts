@@ -1,8 +1,8 @@
 /** The verdicts that follow from the final state of the built-in store or of an own node, without any checker. */
 
-import { UNCHECKED } from '../../sim/scenario/expectation.ts';
-import { allowsLoss, formatExpect, isChecked } from '../../sim/scenario/promises.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { UNCHECKED } from '../../scenario/expectation.ts';
+import { allowsLoss, formatExpect, isChecked } from '../../scenario/promises.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import type { JudgedRow } from './judged-row.ts';
 import type { RunFacts } from './simulate.ts';
 

@@ -1,7 +1,7 @@
 import { catchError } from '../../base/lib/attempt.ts';
 import type { PointsTable } from '../../check/points-table.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { findCode } from '../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { findCode } from '../../scenario/scenario.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import type { Played, SimulationOptions } from '../../sim/world/simulation-options.ts';
 import { RunGrader } from '../../store/classic/run-grader.ts';

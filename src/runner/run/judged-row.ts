@@ -1,5 +1,5 @@
 import type { TraceWitness } from '../../check/trace/witness.ts';
-import type { CheckerName } from '../../sim/scenario/expectation.ts';
+import type { CheckerName } from '../../scenario/expectation.ts';
 
 /** One row of the verdict table: a checker's result, and whether the scenario expected it. */
 export interface JudgedRow {

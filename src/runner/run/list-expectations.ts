@@ -9,11 +9,11 @@ import {
   PROTOCOL_CHECKERS,
   REQUIRED_STORE_CHECKERS,
   UNCHECKED,
-} from '../../sim/scenario/expectation.ts';
-import { findStated, isDefault, listPromises } from '../../sim/scenario/promises.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { needsStore, runsBuiltInStore } from '../../sim/scenario/scenario.ts';
-import { findAtomicWorkload } from '../../sim/scenario/workload.ts';
+} from '../../scenario/expectation.ts';
+import { findStated, isDefault, listPromises } from '../../scenario/promises.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { needsStore, runsBuiltInStore } from '../../scenario/scenario.ts';
+import { findAtomicWorkload } from '../../sim/workloads/workload-plan.ts';
 import { judgeFutileActions } from './recovery/count-actions.ts';
 import { judgePanics } from './recovery/judge-panics.ts';
 import { judgeLoad } from './recovery/judge-workload.ts';

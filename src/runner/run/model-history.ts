@@ -6,9 +6,9 @@ import { ABSENT } from '../../check/history/value-table.ts';
 import { MISMATCH, verbCode } from '../../check/history/verb.ts';
 import { findInitialNumber } from '../../check/specification/register.ts';
 import { type EventOf, getReadValue } from '../../check/trace/trace-index.ts';
-import { hasAdapter, type Scenario } from '../../sim/scenario/scenario.ts';
-import { isDeletedKey } from '../../sim/scenario/workload.ts';
+import { hasAdapter, type Scenario } from '../../scenario/scenario.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
+import { isDeletedKey } from '../../sim/workloads/workload-plan.ts';
 import type { ClientHistory } from './client-history.ts';
 
 export interface ModelHistory {

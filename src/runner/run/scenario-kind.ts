@@ -1,6 +1,6 @@
-import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { findWorkloadPlan } from '../../sim/scenario/scenario.ts';
-import { isTraced } from '../../sim/scenario/services.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { findWorkloadPlan } from '../../scenario/scenario.ts';
+import { isTraced } from '../../scenario/services.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 
 /** Whether the hosts run external programs that speak Maelstrom's protocol. */

@@ -1,5 +1,5 @@
+import { findCode, type Scenario } from '../../scenario/scenario.ts';
 import type { ServingNode } from '../../sim/clients/serving-node.ts';
-import { findCode, type Scenario } from '../../sim/scenario/scenario.ts';
 import { LossMeter } from '../../sim/trace/loss-meter.ts';
 import type { Recorder } from '../../sim/trace/recorder.ts';
 import { Simulation } from '../../sim/world/simulation.ts';

@@ -6,7 +6,7 @@
  * agrees with that run for longest. A snapshot that does not fit, or that was dropped to bound the memory, costs only
  * time: no digest depends on one.
  */
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 
 /** Frees the processes and folders of all snapshots of a loaded testcase. Its next run starts anew. */
 export function dropSnapshots({ system }: Scenario): void {

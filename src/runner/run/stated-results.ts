@@ -5,7 +5,7 @@ import type { ExpectedAnswer } from '../../base/model/operation.ts';
 import type { TraceIndex } from '../../check/trace/trace-index.ts';
 import type { Judgement } from '../../check/trace/witness.ts';
 import { undecided } from '../../check/verdict.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 
 /** Returns the IDs of the requests that a user has added in a fork. */
 export function listAddedRequests({ acts }: Scenario): ReadonlySet<number> {

@@ -1,9 +1,9 @@
 /** The interface between the runner and a system under test. */
 
 import type { TraceIndex } from '../../check/trace/trace-index.ts';
+import type { CheckerName } from '../../scenario/expectation.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import type { ServingNode } from '../../sim/clients/serving-node.ts';
-import type { CheckerName } from '../../sim/scenario/expectation.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { Wording } from '../../sim/trace/format/wording.ts';
 import type { Recorder } from '../../sim/trace/recorder.ts';
 import type { Hosting } from '../../sim/world/hosting.ts';
@@ -27,7 +27,7 @@ export interface System<Node extends ServingNode = ServingNode> {
 }
 
 /** A system that the parser was handed may do these jobs in its own way. `createHosting` comes with its code. */
-declare module '../../sim/scenario/scenario.ts' {
+declare module '../../scenario/scenario.ts' {
   interface ExternalSystem extends Partial<System> {
     readonly createWording?: (scenario: Scenario) => Wording;
     /** Returns undefined if the scenario lists all its acts. */

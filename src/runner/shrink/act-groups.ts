@@ -2,10 +2,11 @@
  * Shrinking passes that remove acts, the scheduled faults and requests of a scenario. A fault is always
  * removed together with the act that ends it.
  */
-import type { Act } from '../../sim/scenario/act.ts';
-import { endsFaultOf } from '../../sim/scenario/faults/end-acts.ts';
-import { isTopology } from '../../sim/scenario/maelstrom/topology.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+
+import { endsFaultOf } from '../../scenario/faults/end-acts.ts';
+import { isTopology } from '../../scenario/maelstrom/topology.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import type { Act } from '../../sim/acts/act.ts';
 import { changeHosts, listHosts } from './act-hosts.ts';
 import { ddmin, ddminInPasses } from './ddmin.ts';
 import type { ShrinkSearch } from './search.ts';

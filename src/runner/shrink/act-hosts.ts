@@ -1,7 +1,8 @@
 /** Reads and rewrites the host lists of any kind of act (a scheduled fault or request), for the shrinker. */
-import type { Act } from '../../sim/scenario/act.ts';
-import { changeAimedHosts } from '../../sim/scenario/faults/aimed/aimed-fault.ts';
-import type { LinkFault } from '../../sim/scenario/faults/link-faults.ts';
+
+import type { LinkFault } from '../../scenario/faults/link-faults.ts';
+import type { Act } from '../../sim/acts/act.ts';
+import { changeAimedHosts } from '../../sim/acts/aimed-fault.ts';
 
 /** Maps a list of hosts to its replacement. */
 type ChangeHosts = (hosts: readonly number[]) => readonly number[];

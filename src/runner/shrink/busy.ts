@@ -1,7 +1,7 @@
 /** Shrinking passes for bursts, stalled threads and withheld values. */
 
-import { type Act, isBusyAct } from '../../sim/scenario/act.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { type Act, isBusyAct } from '../../sim/acts/act.ts';
 import { sortActs } from './act-groups.ts';
 import type { ShrinkSearch } from './search.ts';
 

@@ -1,9 +1,9 @@
 /** Shrinking passes for crashes at points. Such a crash finds its point at any time, so it seldom needs the other faults. */
 
-import type { Act } from '../../sim/scenario/act.ts';
-import { getLastTick } from '../../sim/scenario/faults/hosts/crash-point.ts';
-import { NO_END } from '../../sim/scenario/faults/hosts/crash-point-fields.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { getLastTick } from '../../scenario/faults/hosts/crash-point.ts';
+import { NO_END } from '../../scenario/faults/hosts/crash-point-fields.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import type { Act } from '../../sim/acts/act.ts';
 import { changeActs, groupActs, isHealing } from './act-groups.ts';
 import { ddmin, minimizeNumber } from './ddmin.ts';
 import { withFaults } from './rounds.ts';

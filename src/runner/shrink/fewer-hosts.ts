@@ -1,7 +1,7 @@
-import type { Act } from '../../sim/scenario/act.ts';
-import { withoutNode } from '../../sim/scenario/maelstrom/topology.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { isWorkloadHost, withDefaultProcessors } from '../../sim/scenario/services.ts';
+import { withoutNode } from '../../scenario/maelstrom/topology.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { isWorkloadHost, withDefaultProcessors } from '../../scenario/services.ts';
+import type { Act } from '../../sim/acts/act.ts';
 import { runsPrograms } from '../run/scenario-kind.ts';
 import { changeHosts } from './act-hosts.ts';
 import type { ShrinkSearch } from './search.ts';

@@ -6,10 +6,10 @@
 
 import { must } from '../../base/lib/assert.ts';
 import { rotate } from '../../base/lib/order.ts';
-import { type Act, isBusyAct } from '../../sim/scenario/act.ts';
-import { isStandby } from '../../sim/scenario/actions.ts';
-import { withTick } from '../../sim/scenario/faults/hosts/crash-point.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { isStandby } from '../../scenario/actions.ts';
+import { withTick } from '../../scenario/faults/hosts/crash-point.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { type Act, isBusyAct } from '../../sim/acts/act.ts';
 import { groupActs, isHealing } from './act-groups.ts';
 import { changeHosts } from './act-hosts.ts';
 import { getInterval, withFaults } from './rounds.ts';

@@ -3,8 +3,8 @@
  * regression testcase. The caller writes the file.
  */
 
-import { describeFailover } from '../../sim/scenario/rounds/failover.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { describeFailover } from '../../scenario/rounds/failover.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import type { Failure } from '../explain/identity/failures.ts';
 import { formatFingerprint } from '../run/failure-identity.ts';
 import type { ShrinkResult } from './shrink.ts';

@@ -1,6 +1,6 @@
 import { hashText } from '../../base/lib/hash.ts';
-import { withImpliedEnd } from '../../sim/scenario/expand/schedule.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { withImpliedEnd } from '../../scenario/expand/schedule.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import type { Failure } from '../explain/identity/failures.ts';
 import { findFailures } from '../explain/identity/failures.ts';
 

@@ -1,4 +1,4 @@
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import { groupActs, isHealing } from './act-groups.ts';
 
 /** The size of a scenario, as the shrinker reports it before and after. All fields are counts. */

@@ -3,10 +3,10 @@
  * scheduled faults and requests).
  */
 
-import type { Act } from '../../sim/scenario/act.ts';
-import type { CheckerName } from '../../sim/scenario/expectation.ts';
-import { withTick } from '../../sim/scenario/faults/hosts/crash-point.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { CheckerName } from '../../scenario/expectation.ts';
+import { withTick } from '../../scenario/faults/hosts/crash-point.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import type { Act } from '../../sim/acts/act.ts';
 import { changeActs, groupActs, isHealing } from './act-groups.ts';
 import { minimizeNumber } from './ddmin.ts';
 import { removeWorkload } from './fewer-hosts.ts';

@@ -1,12 +1,12 @@
 /** Shrinking passes for the workload, the randomly generated client operations of a scenario. */
 
-import type { Act } from '../../sim/scenario/act.ts';
-import { NUMBERS_PER_ENTRY } from '../../sim/scenario/expand/expansion.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { hasOwnRequests } from '../../sim/scenario/scenario.ts';
-import { isWorkloadHost } from '../../sim/scenario/services.ts';
-import { findFirstFreeRequestId, type WorkloadPlan } from '../../sim/scenario/workload.ts';
+import { NUMBERS_PER_ENTRY } from '../../scenario/faults/expansion/expansion.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { hasOwnRequests } from '../../scenario/scenario.ts';
+import { isWorkloadHost } from '../../scenario/services.ts';
+import type { Act } from '../../sim/acts/act.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
+import { findFirstFreeRequestId, type WorkloadPlan } from '../../sim/workloads/workload-plan.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 import { runUntilFailure } from '../run/run-until-failure.ts';
 import { simulate } from '../run/simulate.ts';

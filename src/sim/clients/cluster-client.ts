@@ -2,7 +2,7 @@
 
 import type { Dice } from '../../base/lib/random.ts';
 import type { Script } from '../../base/lib/script.ts';
-import type { WorkloadPlan } from '../scenario/workload.ts';
+import type { WorkloadPlan } from '../workloads/workload-plan.ts';
 
 /** Which of the workload's clients sends a request, from 1, and to which host. */
 export interface Route {

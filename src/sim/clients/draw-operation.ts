@@ -4,9 +4,9 @@ import { threshold } from '../../base/lib/ratio.ts';
 import { type Key, key as toKey } from '../../base/model/ids.ts';
 import type { Operation } from '../../base/model/operation.ts';
 import { ticks } from '../../base/model/time.ts';
-import { WORKLOADS, type WorkloadPlan } from '../scenario/workload.ts';
-import { drawAnyKey } from '../scenario/workloads/single-keys.ts';
-import type { KeyWorkload } from '../scenario/workloads/workload.ts';
+import { drawAnyKey } from '../workloads/single-keys.ts';
+import type { KeyWorkload } from '../workloads/workload.ts';
+import { WORKLOADS, type WorkloadPlan } from '../workloads/workload-plan.ts';
 import type { KnownValues } from './known-values.ts';
 
 /** The purposes of an operation's random draws. A draw is a 32-bit hash of seed, client, turn and purpose. */

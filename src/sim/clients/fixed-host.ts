@@ -1,6 +1,6 @@
 import { hashText } from '../../base/lib/hash.ts';
 import { rotate } from '../../base/lib/order.ts';
-import type { WorkloadPlan } from '../scenario/workload.ts';
+import type { WorkloadPlan } from '../workloads/workload-plan.ts';
 
 /**
  * Returns the host that a client must contact, in every kind of workload, or undefined if any running host will do.

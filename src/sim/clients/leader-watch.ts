@@ -1,7 +1,7 @@
 /** Finds the host that a fault with `leader` hits. */
 import type { Tick } from '../../base/model/time.ts';
-import type { Act } from '../scenario/act.ts';
-import type { Scenario } from '../scenario/scenario.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import type { Act } from '../acts/act.ts';
 import type { Recorder } from '../trace/recorder.ts';
 import type { World } from '../world/world.ts';
 import type { ServingNode } from './serving-node.ts';

@@ -1,9 +1,9 @@
 /** Which hosts belong to a cluster whose members change. */
 
-import { isStandby } from '../scenario/actions.ts';
-import type { Norm } from '../scenario/baseline.ts';
-import type { Scenario } from '../scenario/scenario.ts';
-import { listPossibleTargets, listTargetHosts } from '../scenario/scenario.ts';
+import { isStandby } from '../../scenario/actions.ts';
+import type { Norm } from '../../scenario/baseline.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { listPossibleTargets, listTargetHosts } from '../../scenario/scenario.ts';
 import type { RareEvent } from '../trace/event.ts';
 import type { Membership } from '../trace/kinds.ts';
 import { hostNumber } from '../world/node-ids.ts';

@@ -1,7 +1,7 @@
 import { must } from '../../base/lib/assert.ts';
 import { Dice, type RandomStream } from '../../base/lib/random.ts';
 import type { Selection, WatchEvent, WatchPosition } from '../../base/model/watch-event.ts';
-import type { WatchPlan } from '../scenario/workload.ts';
+import type { WatchPlan } from '../workloads/workload-plan.ts';
 
 /** What `Watchers` needs from its environment. The simulator's implementation is `RequestQueue`. */
 export interface WatchersWorld {

@@ -1,6 +1,6 @@
 import { must } from '../../base/lib/assert.ts';
 import type { NodeId } from '../../base/lib/numbers.ts';
-import type { DiskAtRestart } from '../scenario/faults/hosts/host-controls.ts';
+import type { DiskAtRestart } from '../acts/host-controls.ts';
 import type { AnyLogEntry } from '../trace/kinds.ts';
 import type { Recovery } from './disk/disk-content.ts';
 import type { Host } from './host.ts';

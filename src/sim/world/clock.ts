@@ -1,6 +1,6 @@
 import { assert, unreachable } from '../../base/lib/assert.ts';
 import type { Tick } from '../../base/lib/numbers.ts';
-import { type ClockFault, MAX_DRIFT_TERM } from '../scenario/faults/hosts/host-controls.ts';
+import { type ClockFault, MAX_DRIFT_TERM } from '../acts/host-controls.ts';
 
 /** A repaired clock that is ahead takes this many world ticks for one of its own, until it is right again. */
 const SLEW_FACTOR = 2;

@@ -1,5 +1,6 @@
 import type { Tick } from '../../base/lib/numbers.ts';
-import { NETWORK_FAULTS } from '../scenario/expand/acts.ts';
+import { NETWORK_FAULTS } from '../../scenario/expand/acts.ts';
+import type { LinkFault } from '../../scenario/faults/link-faults.ts';
 import type {
   ClockFault,
   DiskAtRestart,
@@ -8,8 +9,7 @@ import type {
   Preempt,
   SignalName,
   Withhold,
-} from '../scenario/faults/hosts/host-controls.ts';
-import type { LinkFault } from '../scenario/faults/link-faults.ts';
+} from '../acts/host-controls.ts';
 import type { DiskState } from '../trace/crash-form.ts';
 import type { Recorder } from '../trace/recorder.ts';
 import { type Host, isRunning } from './host.ts';

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../base/lib/numbers.ts';
-import type { HostPlan } from '../scenario/scenario.ts';
+import type { HostPlan } from '../../scenario/scenario.ts';
 import { HostClock } from './clock.ts';
 import { HostDisk } from './disk/host-disk.ts';
 import type { QueuedEvent } from './event-heap.ts';

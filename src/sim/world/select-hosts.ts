@@ -1,5 +1,5 @@
 import { unreachable } from '../../base/lib/assert.ts';
-import type { HostSelector } from '../scenario/host-selector.ts';
+import type { HostSelector } from '../acts/host-selector.ts';
 
 /** The hosts that an act (a scheduled step of a scenario) targets, or the reason for skipping the act. */
 export type SelectedHosts<Host> = { readonly hosts: readonly Host[] } | { readonly skipReason: string };

@@ -1,6 +1,6 @@
-import type { Act } from '../scenario/act.ts';
-import type { Survey } from '../scenario/faults/aimed/aimed-fault.ts';
-import type { Scenario } from '../scenario/scenario.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import type { Act } from '../acts/act.ts';
+import type { Survey } from '../acts/aimed-fault.ts';
 import type { Recorder } from '../trace/recorder.ts';
 
 /** How a tool runs a scenario. None of this is part of the scenario, or saved with it. */

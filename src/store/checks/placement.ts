@@ -4,7 +4,7 @@
  */
 
 import type { Key, NodeId } from '../../base/model/ids.ts';
-import type { HostPlan } from '../../sim/scenario/scenario.ts';
+import type { HostPlan } from '../../scenario/scenario.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 import { keyPosition, type RingPosition, tokenPosition } from '../node/core/ring/position.ts';
 import type { Settings } from '../node/settings.ts';

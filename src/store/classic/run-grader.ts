@@ -4,7 +4,7 @@
  */
 
 import type { PointsTable } from '../../check/points-table.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { DbgLog } from './logs/dbg-log.ts';
 import { LogReader } from './logs/read-log.ts';

@@ -1,5 +1,5 @@
+import type { Scenario } from '../../scenario/scenario.ts';
 import type { RequestQueue } from '../../sim/clients/request-queue.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
 import type { Recorder } from '../../sim/trace/recorder.ts';
 import type { World } from '../../sim/world/world.ts';
 import { StoreHosting } from '../simulated/store-hosting.ts';

@@ -1,8 +1,8 @@
 import type { Judgement } from '../../check/trace/witness.ts';
-import { UNCHECKED } from '../../sim/scenario/expectation.ts';
-import { SETTLE_TICKS } from '../../sim/scenario/own-node.ts';
-import { findStated, formatExpect } from '../../sim/scenario/promises.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { UNCHECKED } from '../../scenario/expectation.ts';
+import { SETTLE_TICKS } from '../../scenario/own-node.ts';
+import { findStated, formatExpect } from '../../scenario/promises.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import { checkAllAnswered } from '../checks/all-answered.ts';
 import type { StoreTrace } from '../checks/store-trace.ts';
 

@@ -1,4 +1,4 @@
-import type { StateClue } from '../../sim/scenario/own-node.ts';
+import type { StateClue } from '../../scenario/own-node.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import type { StateViolation } from '../facts/run-facts.ts';
 import type { Survey } from '../facts/survey.ts';

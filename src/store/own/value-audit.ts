@@ -1,6 +1,6 @@
 import type { Key } from '../../base/model/ids.ts';
 import { addToList } from '../../check/collections.ts';
-import type { StateClue } from '../../sim/scenario/own-node.ts';
+import type { StateClue } from '../../scenario/own-node.ts';
 import type { StoreView } from '../../sim/world/hosted-node.ts';
 import type { ClientWrite, WriteHistory } from '../checks/write-history.ts';
 import { formatNodes } from '../facts/ring-audit.ts';

@@ -1,6 +1,6 @@
 import { must } from '../../base/lib/assert.ts';
 import { compareText } from '../../base/lib/order.ts';
-import type { HostPlan } from '../../sim/scenario/scenario.ts';
+import type { HostPlan } from '../../scenario/scenario.ts';
 import { packSeat, type Seat } from '../node/core/membership/seat.ts';
 
 /**

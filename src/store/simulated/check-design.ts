@@ -1,11 +1,11 @@
 /** Refuses the faults and checkers of a scenario file that cannot act with its profile and settings. */
 
-import { UNCHECKED } from '../../sim/scenario/expectation.ts';
-import { isRingAgreed } from '../../sim/scenario/file/check.ts';
-import { RING_FAULTS } from '../../sim/scenario/file/fault-refusals.ts';
-import type { Path } from '../../sim/scenario/file/positions.ts';
-import type { ScenarioFile } from '../../sim/scenario/file/scenario-fields.ts';
-import type { ReportError } from '../../sim/scenario/file/with-check.ts';
+import { isRingAgreed } from '../../scenario/check/check.ts';
+import { RING_FAULTS } from '../../scenario/check/fault-refusals.ts';
+import { UNCHECKED } from '../../scenario/expectation.ts';
+import type { Path } from '../../scenario/fields/positions.ts';
+import type { ReportError } from '../../scenario/fields/with-check.ts';
+import type { ScenarioFile } from '../../scenario/file/scenario-fields.ts';
 
 export function checkDesign(file: ScenarioFile, reportError: ReportError): void {
   const { protocol, system, faults, swarm, expect } = file;

@@ -3,8 +3,8 @@
 import { joinWithAnd } from '../../base/lib/words.ts';
 import type { Profile } from '../../base/model/profile.ts';
 import { getQuorumSize } from '../../base/model/quorums.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { runsBuiltInStore } from '../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { runsBuiltInStore } from '../../scenario/scenario.ts';
 import { resolveSettings } from '../node/profiles.ts';
 import type { DetectorName } from '../node/settings.ts';
 import { listSilenceTicks } from './detector-limits.ts';

@@ -1,10 +1,10 @@
 /** Decides whether a scenario's faults leave a quorum of every key, for the `availability` checker. */
 
 import { getLargerQuorum } from '../../base/model/quorums.ts';
-import type { Act } from '../../sim/scenario/act.ts';
-import { getHostFault } from '../../sim/scenario/faults/host-faults.ts';
-import { getLinks } from '../../sim/scenario/faults/link-faults.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { getHostFault } from '../../scenario/faults/host-faults.ts';
+import { getLinks } from '../../scenario/faults/link-faults.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import type { Act } from '../../sim/acts/act.ts';
 import type { Settings } from '../node/settings.ts';
 
 /**

@@ -1,7 +1,7 @@
 /** Decides whether a scenario stays within the conditions under which the consistency levels promise anything. */
 
-import type { Act } from '../../sim/scenario/act.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import type { Act } from '../../sim/acts/act.ts';
 import { canServe, hasCapacity } from '../node/cache/cache-settings.ts';
 import { resolveSettings } from '../node/profiles.ts';
 

@@ -1,5 +1,5 @@
 import { majorityOf } from '../../base/lib/numbers.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import { resolveSettings } from '../node/profiles.ts';
 import { formatRepairWait, resolveDesign } from './design.ts';
 import { getRemovalDeadlineTicks } from './detector-limits.ts';

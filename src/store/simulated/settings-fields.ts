@@ -1,12 +1,12 @@
 /** The schema of a scenario file's `settings` section: the valid range and help text of each setting of the store. */
 import * as v from 'valibot';
-import { consistencyLevel, integer, oneOf, text } from '../../sim/scenario/file/scalars.ts';
-import { objectOf, optional, scalar } from '../../sim/scenario/file/schema-builders.ts';
-import { withCheck } from '../../sim/scenario/file/with-check.ts';
-import type { SettingsOverrides } from '../../sim/scenario/scenario.ts';
+import { consistencyLevel, integer, oneOf, text } from '../../scenario/fields/scalars.ts';
+import { objectOf, optional, scalar } from '../../scenario/fields/schema-builders.ts';
+import { withCheck } from '../../scenario/fields/with-check.ts';
+import type { SettingsOverrides } from '../../scenario/scenario.ts';
 import type { Settings } from '../node/settings.ts';
 
-declare module '../../sim/scenario/scenario.ts' {
+declare module '../../scenario/scenario.ts' {
   interface SettingsOverrides extends Partial<Omit<Settings, 'cellPrefix'>> {
     readonly shortestLeaseTicks?: number;
     readonly bootLikeServer?: boolean;

@@ -1,5 +1,5 @@
-import type { NodeContext, Protocol, ProtocolClass } from '../../sim/scenario/protocol.ts';
-import type { NodeSettings, ProtocolProgram } from '../../sim/scenario/protocol-program.ts';
+import type { NodeContext, Protocol, ProtocolClass } from '../../scenario/protocol.ts';
+import type { NodeSettings, ProtocolProgram } from '../../scenario/protocol-program.ts';
 import { CustomProtocolError } from '../sandbox/custom-protocol-error.ts';
 import { createGlobals, type Globals, type SimulatedEnvironment } from '../sandbox/globals/create-globals.ts';
 import { EventLoop } from '../sandbox/globals/event-loop.ts';

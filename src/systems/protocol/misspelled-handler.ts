@@ -1,5 +1,5 @@
 import { findSimilarName } from '../../base/lib/similar-name.ts';
-import type { Handlers } from '../../sim/scenario/protocol.ts';
+import type { Handlers } from '../../scenario/protocol.ts';
 
 const HANDLER_NAMES: readonly string[] = [
   'received',

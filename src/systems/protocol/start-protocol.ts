@@ -1,4 +1,4 @@
-import type { Handlers, NodeContext, Protocol, ProtocolClass } from '../../sim/scenario/protocol.ts';
+import type { Handlers, NodeContext, Protocol, ProtocolClass } from '../../scenario/protocol.ts';
 
 /** Instantiates a custom protocol, which is a function or a class, for one node. Returns its handlers. */
 export function startProtocol(protocol: Protocol | ProtocolClass, node: NodeContext): Handlers {

@@ -1,7 +1,7 @@
 import { assert } from '../../base/lib/assert.ts';
 import type { Tick } from '../../base/lib/numbers.ts';
+import type { LoadedCode } from '../../scenario/protocol-program.ts';
 import type { ServingNode } from '../../sim/clients/serving-node.ts';
-import type { LoadedCode } from '../../sim/scenario/protocol-program.ts';
 import type { Recorder } from '../../sim/trace/recorder.ts';
 import type { Simulation } from '../../sim/world/simulation.ts';
 import { CustomProtocolError, type ErrorOrigin } from '../sandbox/custom-protocol-error.ts';

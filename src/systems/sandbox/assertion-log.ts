@@ -1,4 +1,4 @@
-import { toGoal } from '../../sim/scenario/goal.ts';
+import { toGoal } from '../../scenario/goal.ts';
 import type { HostEffects } from '../../sim/world/hosted-node.ts';
 
 /** Records the `always` and `sometimes` assertions of one node or process, and keeps its `eventually` conditions. */

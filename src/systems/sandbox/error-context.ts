@@ -2,7 +2,7 @@
 
 import { InvariantError } from '../../base/lib/assert.ts';
 import { completeCause } from '../../base/lib/error-cause.ts';
-import type { LoadedCode } from '../../sim/scenario/protocol-program.ts';
+import type { LoadedCode } from '../../scenario/protocol-program.ts';
 import { CustomProtocolError, type ErrorOrigin, ProcessEndError } from './custom-protocol-error.ts';
 import { formatValue } from './globals/format-value.ts';
 import { TracerError } from './tracer-error.ts';

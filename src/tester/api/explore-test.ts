@@ -1,10 +1,10 @@
 /** Implements `simulate({ faults: 'explore' })`. */
 
 import type { TestRun } from '../../api/simulated-world.ts';
-import { toAimFields } from '../../sim/scenario/faults/aimed/entry.ts';
-import { renameHosts } from '../../sim/scenario/format/rename-hosts.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { nameServiceHosts } from '../../sim/scenario/services.ts';
+import { toAimFields } from '../../scenario/faults/compound/aimed.ts';
+import { renameHosts } from '../../scenario/format/rename-hosts.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { nameServiceHosts } from '../../scenario/services.ts';
 import type { SimulationOptions } from '../../sim/world/simulation-options.ts';
 import { exploreFaults } from '../explore/search/explore-faults.ts';
 import { createSurvey, summarize, type Trial, toOptional, withTrial } from '../explore/search/trial.ts';

@@ -3,7 +3,7 @@
 import type { CodeCoverage } from '../../runner/report/code-coverage.ts';
 import { createFindingTest, createSearchTest, formatJUnitSuites } from '../../runner/report/junit.ts';
 import { shortenKey } from '../../runner/search/accepted/failure-key.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import { describeTrial } from './fault-exploration.ts';
 import type { ExploreFinding, FaultExploration } from './search/search.ts';
 

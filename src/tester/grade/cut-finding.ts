@@ -2,7 +2,7 @@
 
 import { must } from '../../base/lib/assert.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import { toSchedule } from '../explore/search/rounds/plan.ts';
 import {
   attemptRerun,

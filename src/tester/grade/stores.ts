@@ -12,9 +12,9 @@ import { findTestcases, listEntries, listFilesBelow } from '../../runner/open/fi
 import { FOLDER_SCAN_EXTENSIONS as EXTENSIONS, isScenarioFile } from '../../runner/open/parse/testcase.ts';
 import { loadAll, loadClassicTestcase, type Testcase } from '../../runner/open/testcase.ts';
 import { testcaseName } from '../../runner/open/testcase-name.ts';
-import { isMap } from '../../sim/scenario/file/schema-builders.ts';
-import { readYaml } from '../../sim/scenario/file/yaml-text.ts';
-import { ScenarioError } from '../../sim/scenario/scenario-error.ts';
+import { isMap } from '../../scenario/fields/schema-builders.ts';
+import { ScenarioError } from '../../scenario/scenario-error.ts';
+import { readYaml } from '../../scenario/yaml/yaml-text.ts';
 import { prepareTestcase } from '../load.ts';
 import { parseScenario, readScenarioFile } from '../scenario/read.ts';
 

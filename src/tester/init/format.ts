@@ -1,8 +1,8 @@
 /** Writes a draft as a scenario for people to read and edit. */
 
 import { Document, isCollection, isScalar, isSeq, visit } from 'yaml';
-import { escapePlaceholders } from '../../sim/scenario/placeholders.ts';
-import { SERVER_PORTS } from '../../sim/scenario/services.ts';
+import { escapePlaceholders } from '../../scenario/placeholders.ts';
+import { SERVER_PORTS } from '../../scenario/services.ts';
 import { quoteWord } from '../../systems/process/command-words.ts';
 import { type Application, chooseFreeName, type Draft, type Server } from './draft.ts';
 

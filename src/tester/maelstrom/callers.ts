@@ -1,5 +1,5 @@
-import type { ProgramCall } from '../../sim/scenario/act.ts';
-import type { CallBody } from '../../sim/scenario/maelstrom/call-workload.ts';
+import type { CallBody } from '../../scenario/maelstrom/call-workload.ts';
+import type { ProgramCall } from '../../sim/acts/act.ts';
 import type { Recorder } from '../../sim/trace/recorder.ts';
 import type { Host } from '../../sim/world/host.ts';
 import type { World } from '../../sim/world/world.ts';

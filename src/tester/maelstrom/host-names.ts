@@ -1,7 +1,7 @@
 import { must } from '../../base/lib/assert.ts';
 import type { NodeId } from '../../base/lib/numbers.ts';
-import { findHost, getNodeName, listNodeNames } from '../../sim/scenario/maelstrom/node-names.ts';
-import type { HostPlan } from '../../sim/scenario/scenario.ts';
+import { findHost, getNodeName, listNodeNames } from '../../scenario/maelstrom/node-names.ts';
+import type { HostPlan } from '../../scenario/scenario.ts';
 import type { World } from '../../sim/world/world.ts';
 import type { MaelstromNode } from './maelstrom-protocol.ts';
 

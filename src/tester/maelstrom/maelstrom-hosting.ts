@@ -1,11 +1,11 @@
 import { findBothCauses } from '../../base/lib/error-cause.ts';
 import type { Tick } from '../../base/lib/numbers.ts';
 import { Dice } from '../../base/lib/random.ts';
+import type { ServiceName } from '../../scenario/maelstrom/services.ts';
+import type { CustomProtocol } from '../../scenario/protocol-program.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import type { ProgramRunner, SteppedProgram } from '../../scenario/stepped-program.ts';
 import type { RequestQueue } from '../../sim/clients/request-queue.ts';
-import type { ServiceName } from '../../sim/scenario/maelstrom/services.ts';
-import type { CustomProtocol } from '../../sim/scenario/protocol-program.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
-import type { ProgramRunner, SteppedProgram } from '../../sim/scenario/stepped-program.ts';
 import type { Recorder } from '../../sim/trace/recorder.ts';
 import type { Host } from '../../sim/world/host.ts';
 import type { ExternalRequests, Hosting } from '../../sim/world/hosting.ts';

@@ -1,9 +1,9 @@
-import type { Act, CrashAtAct, UnnumberedAct } from '../../sim/scenario/act.ts';
 import {
   FIRST_SWARM_ACT_NUMBER,
   NUMBERS_PER_ENTRY,
   numberActs,
-} from '../../sim/scenario/expand/expansion.ts';
+} from '../../scenario/faults/expansion/expansion.ts';
+import type { Act, CrashAtAct, UnnumberedAct } from '../../sim/acts/act.ts';
 
 /** The acts that a run has chosen. Their numbers follow those of the planned acts, as they themselves do within a tick. */
 export class ActLog {

@@ -1,8 +1,8 @@
 /** All generators, from mild to severe. README.md has the recipe for another one. */
 
 import { rotate } from '../../base/lib/order.ts';
-import type { Step } from '../../sim/scenario/rounds/scripts.ts';
-import type { SwarmKind } from '../../sim/scenario/swarm/kinds.ts';
+import type { SwarmKind } from '../../scenario/faults/swarm-kinds.ts';
+import type { Step } from '../../scenario/rounds/scripts.ts';
 import {
   BRIEF,
   type FaultGenerator,

@@ -8,15 +8,15 @@ import { Dice, openStream, type RandomStream } from '../../base/lib/random.ts';
 import { NEVER } from '../../base/lib/ratio.ts';
 import { type Key, key as toKey } from '../../base/model/ids.ts';
 import { type Operation, writtenValue } from '../../base/model/operation.ts';
+import type { Scripts } from '../../scenario/rounds/scripts.ts';
+import { listTargetHosts } from '../../scenario/scenario.ts';
 import { createFirstWrite, drawValue } from '../../sim/clients/draw-operation.ts';
-import type { Scripts } from '../../sim/scenario/rounds/scripts.ts';
-import { listTargetHosts } from '../../sim/scenario/scenario.ts';
 import {
   FIRST_PROBE_ID,
   isAtomicKind,
   isDeletedKey,
   type WorkloadPlan,
-} from '../../sim/scenario/workload.ts';
+} from '../../sim/workloads/workload-plan.ts';
 import type { ActLog } from './act-log.ts';
 import type { Context, Ticks } from './context.ts';
 

@@ -1,6 +1,6 @@
 /** Lists the crash points that the hosts pass, and what has been tried at each. */
 
-import type { CrashPoint, Scripts } from '../../sim/scenario/rounds/scripts.ts';
+import type { CrashPoint, Scripts } from '../../scenario/rounds/scripts.ts';
 import type { PointCall, PowerLoss } from '../../sim/trace/crash-form.ts';
 import type { Context } from './context.ts';
 import type { Nemesis } from './nemesis.ts';

@@ -1,10 +1,10 @@
 /** Plays the scripts of a run. Each choice becomes an ordinary act, so a scenario that lists the acts has the same digest. */
 
 import { must } from '../../base/lib/assert.ts';
-import type { Act } from '../../sim/scenario/act.ts';
-import type { CrashPoint, RareWork, Scripts } from '../../sim/scenario/rounds/scripts.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
-import { findScripts } from '../../sim/scenario/scenario.ts';
+import type { CrashPoint, RareWork, Scripts } from '../../scenario/rounds/scripts.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { findScripts } from '../../scenario/scenario.ts';
+import type { Act } from '../../sim/acts/act.ts';
 import type { Recorder } from '../../sim/trace/recorder.ts';
 import type { Improviser, LeaderFinder, Played, SecretMasks } from '../../sim/world/simulation-options.ts';
 import { ActLog } from './act-log.ts';

@@ -5,8 +5,8 @@
 
 import { cut, isText } from '../../base/lib/readable-text.ts';
 import { toPlainText } from '../../base/lib/terminal-codes.ts';
+import type { RoundLimits } from '../../scenario/rounds/limits.ts';
 import { RANDOM_VALUE_LENGTH } from '../../sim/clients/draw-operation.ts';
-import type { RoundLimits } from '../../sim/scenario/rounds/limits.ts';
 import { type DiskEvent, UNLOGGED_CHANGE } from '../../sim/trace/disk-event.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { findServer } from '../../sim/trace/event.ts';

@@ -3,12 +3,12 @@
 import { assert } from '../../base/lib/assert.ts';
 import { majorityOf } from '../../base/lib/numbers.ts';
 import { rotate } from '../../base/lib/order.ts';
-import type { Act } from '../../sim/scenario/act.ts';
-import { expandEntry } from '../../sim/scenario/faults/entry-types.ts';
-import { type HostGroup, RECOVERY_FAILOVERS, type RoundLimits } from '../../sim/scenario/rounds/limits.ts';
-import type { Fault, Step, Target } from '../../sim/scenario/rounds/scripts.ts';
-import type { DrawnEntry } from '../../sim/scenario/swarm/fault-generator.ts';
-import { SwarmRandom } from '../../sim/scenario/swarm/swarm-random.ts';
+import type { DrawnEntry } from '../../scenario/faults/draw/fault-generator.ts';
+import { SwarmRandom } from '../../scenario/faults/draw/swarm-random.ts';
+import { expandEntry } from '../../scenario/faults/entry-types.ts';
+import { type HostGroup, RECOVERY_FAILOVERS, type RoundLimits } from '../../scenario/rounds/limits.ts';
+import type { Fault, Step, Target } from '../../scenario/rounds/scripts.ts';
+import type { Act } from '../../sim/acts/act.ts';
 import type { ActLog } from './act-log.ts';
 import type { Context } from './context.ts';
 import type { Moment } from './moments.ts';

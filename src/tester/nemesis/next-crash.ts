@@ -4,7 +4,7 @@
  */
 
 import { hashText } from '../../base/lib/hash.ts';
-import type { CrashPoint } from '../../sim/scenario/rounds/scripts.ts';
+import type { CrashPoint } from '../../scenario/rounds/scripts.ts';
 import type { CrashForm } from '../../sim/trace/crash-form.ts';
 import {
   findTrigger,

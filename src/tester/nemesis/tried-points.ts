@@ -1,7 +1,7 @@
 /** What has been tried at each crash point, and what is left for the next run of a row. */
 
-import type { RoundLimits } from '../../sim/scenario/rounds/limits.ts';
-import type { CrashPoint } from '../../sim/scenario/rounds/scripts.ts';
+import type { RoundLimits } from '../../scenario/rounds/limits.ts';
+import type { CrashPoint } from '../../scenario/rounds/scripts.ts';
 import { type CrashForm, PLAIN_STATES, type PointCall } from '../../sim/trace/crash-form.ts';
 
 /** A row's budget: so many kills at points, or twice as many power failures. */

@@ -4,7 +4,7 @@ import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
 import { dropSnapshots } from '../../runner/run/snapshots.ts';
 import type { Executor } from '../../runner/search/pool/serve-tasks.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import { type Player, SimulatedPlayer } from './play/player.ts';
 import { type RaceTask, runTask, type TaskResult } from './tasks.ts';
 

@@ -2,7 +2,7 @@
 
 import type { Recording } from '../../runner/explain/recording.ts';
 import type { JudgedRow } from '../../runner/run/judge.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import type { RaceFinding, TrialRecord } from './finding.ts';
 import { tabulateOutcomes } from './outcome-table.ts';
 import { toPlainScenario, withCopiedHost } from './play/flow.ts';

@@ -4,11 +4,11 @@
  */
 
 import { mapValues } from '../../base/lib/json.ts';
-import { type Expectation, UNCHECKED } from '../../sim/scenario/expectation.ts';
-import type { FaultEntry } from '../../sim/scenario/faults/entry-types.ts';
-import { hasFinalReads } from '../../sim/scenario/file/check-final-reads.ts';
-import type { ScenarioFile } from '../../sim/scenario/file/scenario-fields.ts';
-import { FIRST_BURST_ID, FIRST_PROBE_ID } from '../../sim/scenario/workload.ts';
+import { hasFinalReads } from '../../scenario/check/check-final-reads.ts';
+import { type Expectation, UNCHECKED } from '../../scenario/expectation.ts';
+import type { FaultEntry } from '../../scenario/faults/entry-types.ts';
+import type { ScenarioFile } from '../../scenario/file/scenario-fields.ts';
+import { FIRST_BURST_ID, FIRST_PROBE_ID } from '../../sim/workloads/workload-plan.ts';
 
 type Clients = NonNullable<ScenarioFile['clients']>;
 

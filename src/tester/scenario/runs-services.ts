@@ -1,4 +1,4 @@
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 
 /** Whether the hosts run the user's services, such as web servers. */
 export function runsServices({ hosts }: Scenario): boolean {

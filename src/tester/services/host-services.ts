@@ -2,7 +2,7 @@ import { createQueue, planFinalReads, startWorkload } from '../../runner/run/con
 import type { NewRun } from '../../runner/run/system.ts';
 import { startAtomicClients } from '../../sim/clients/atomic-clients.ts';
 import type { RequestQueue } from '../../sim/clients/request-queue.ts';
-import { isAtomicKind } from '../../sim/scenario/workload.ts';
+import { isAtomicKind } from '../../sim/workloads/workload-plan.ts';
 import type { KernelNode } from './hosting/kernel-node.ts';
 import { ServiceHosting } from './hosting/service-hosting.ts';
 import type { ServicesCode } from './hosting/services-code.ts';

@@ -17,8 +17,8 @@ import {
   type ShrinkResult,
 } from '../../runner/shrink/shrink.ts';
 import { closeGaps, endEarlier, shortenFaults } from '../../runner/shrink/times.ts';
-import { RECOVERY_CHECKERS } from '../../sim/scenario/expectation.ts';
-import type { Scenario } from '../../sim/scenario/scenario.ts';
+import { RECOVERY_CHECKERS } from '../../scenario/expectation.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 
 /** A process's random numbers depend on its host number, so after renumbering, the same failure may need another seed. */
 const EXTRA_SEEDS = 8;

@@ -1,7 +1,7 @@
 import { formatCount } from '../../base/lib/words.ts';
 import { isRemoval, type ScenarioChange } from '../../runner/report/recording/change.ts';
 import type { Playback } from '../../runner/report/recording/playback.ts';
-import { renameHosts } from '../../sim/scenario/format/rename-hosts.ts';
+import { renameHosts } from '../../scenario/format/rename-hosts.ts';
 import { formatKey } from '../../sim/trace/format/name.ts';
 import { findRemovedFaults } from '../world/fault-intervals.ts';
 import { HOST_BUTTONS } from './fault-changes.ts';

@@ -1,5 +1,5 @@
 import type { ScenarioChange } from '../../runner/report/recording/change.ts';
-import { getHostFault, HOST_FAULTS } from '../../sim/scenario/faults/host-faults.ts';
+import { getHostFault, HOST_FAULTS } from '../../scenario/faults/host-faults.ts';
 
 /** A host fault in a node's context menu. Selecting it reruns the testcase with the fault added. */
 interface HostButton {

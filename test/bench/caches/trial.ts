@@ -1,6 +1,6 @@
 import { ticks } from '../../../src/base/model/time.ts';
 import { simulate } from '../../../src/runner/run/simulate.ts';
-import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
+import type { Scenario } from '../../../src/scenario/scenario.ts';
 import type { TraceEvent } from '../../../src/sim/trace/event.ts';
 import { measureStaleness } from '../../../src/store/checks/staleness.ts';
 import { StoreTrace } from '../../../src/store/checks/store-trace.ts';

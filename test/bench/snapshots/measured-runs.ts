@@ -5,7 +5,7 @@
 import { writeFileSync } from 'node:fs';
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
 import { runAndJudge } from '../../../src/runner/run/judge-run.ts';
-import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
+import type { Scenario } from '../../../src/scenario/scenario.ts';
 import { loadTestcase } from '../../../src/tester/load.ts';
 
 const [file = '', warmUpCount, runCount, control = '', idleMs] = process.argv.slice(2);

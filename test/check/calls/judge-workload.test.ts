@@ -4,7 +4,7 @@ import { tick } from '../../../src/base/model/time.ts';
 import { type CallRecord, type MessageBody, readCalls } from '../../../src/check/calls/call-history.ts';
 import { judgeWorkload } from '../../../src/check/calls/judge-workload.ts';
 import { TraceIndex } from '../../../src/check/trace/trace-index.ts';
-import type { WorkloadName } from '../../../src/sim/scenario/maelstrom/call-workload.ts';
+import type { WorkloadName } from '../../../src/scenario/maelstrom/call-workload.ts';
 
 /** A call to a node. Without a reply, it ends by a timeout. */
 type Exchange = readonly [node: number, request: MessageBody, reply?: MessageBody, isFinal?: true];

@@ -1,7 +1,7 @@
 import test from 'ava';
 import { ISOLATION_LEVELS, type IsolationLevel } from '../../../src/check/models/isolation.ts';
 import type { ClientOperation } from '../../../src/check/operation.ts';
-import { ISOLATION_LEVELS as SCENARIO_LEVELS } from '../../../src/sim/scenario/file/expectation-fields.ts';
+import { ISOLATION_LEVELS as SCENARIO_LEVELS } from '../../../src/scenario/file/expectation-fields.ts';
 import { compareArbitrary } from '../models/compare-verdicts.ts';
 import { arbitraryTransactions } from './arbitrary-transactions.ts';
 import { hasSnapshots, type MustPrecede } from './every-snapshot.ts';

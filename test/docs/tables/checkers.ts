@@ -3,10 +3,10 @@ import {
   CHECKER_NAMES,
   PROTOCOL_CHECKERS,
   REQUIRED_STORE_CHECKERS,
-} from '../../../src/sim/scenario/expectation.ts';
-import { PARTITION_SHAPES } from '../../../src/sim/scenario/faults/compound/partition-shapes.ts';
-import { listAllowedValues } from '../../../src/sim/scenario/file/expectation-fields.ts';
-import { PROFILES } from '../../../src/sim/scenario/file/guide.ts';
+} from '../../../src/scenario/expectation.ts';
+import { PARTITION_SHAPES } from '../../../src/scenario/faults/compound/partition-shapes.ts';
+import { listAllowedValues } from '../../../src/scenario/file/expectation-fields.ts';
+import { PROFILES } from '../../../src/scenario/file/guide.ts';
 import { code, plain, table } from './table.ts';
 
 const SERVICE_CHECKERS = [

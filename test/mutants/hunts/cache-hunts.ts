@@ -1,8 +1,8 @@
 import type { Dice } from '../../../src/base/lib/random.ts';
 import { key } from '../../../src/base/model/ids.ts';
 import { ticks } from '../../../src/base/model/time.ts';
-import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
-import type { WorkloadPlan } from '../../../src/sim/scenario/workload.ts';
+import type { Scenario } from '../../../src/scenario/scenario.ts';
+import type { WorkloadPlan } from '../../../src/sim/workloads/workload-plan.ts';
 import { only, powerCuts } from './host-faults.ts';
 import type { Hunt, TimedAction } from './hunt-plan.ts';
 import { buildScenario, holds, huntDice, NO_REMOVALS, share, WORKLOAD } from './hunt-plan.ts';

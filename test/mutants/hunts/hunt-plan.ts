@@ -1,9 +1,9 @@
 import { Dice, openStream } from '../../../src/base/lib/random.ts';
 import { ticks } from '../../../src/base/model/time.ts';
-import type { Act, Action } from '../../../src/sim/scenario/act.ts';
-import type { CheckerName, Expectation } from '../../../src/sim/scenario/expectation.ts';
-import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
-import type { WorkloadPlan } from '../../../src/sim/scenario/workload.ts';
+import type { CheckerName, Expectation } from '../../../src/scenario/expectation.ts';
+import type { Scenario } from '../../../src/scenario/scenario.ts';
+import type { Act, Action } from '../../../src/sim/acts/act.ts';
+import type { WorkloadPlan } from '../../../src/sim/workloads/workload-plan.ts';
 
 /** A family of small, hostile scenarios, one for each seed, in which no check fails on the unchanged core. */
 export interface Hunt {

@@ -1,8 +1,8 @@
 import type { Dice } from '../../../src/base/lib/random.ts';
 import { ticks } from '../../../src/base/model/time.ts';
-import type { CheckerName } from '../../../src/sim/scenario/expectation.ts';
-import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
-import type { WorkloadPlan } from '../../../src/sim/scenario/workload.ts';
+import type { CheckerName } from '../../../src/scenario/expectation.ts';
+import type { Scenario } from '../../../src/scenario/scenario.ts';
+import type { WorkloadPlan } from '../../../src/sim/workloads/workload-plan.ts';
 import { only, outages } from './host-faults.ts';
 import { buildScenario, type Hunt, holds, huntDice, NO_REMOVALS, share, WORKLOAD } from './hunt-plan.ts';
 import { isolations, packetFaults } from './link-faults.ts';

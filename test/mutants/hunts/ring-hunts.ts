@@ -1,8 +1,8 @@
 import type { Dice } from '../../../src/base/lib/random.ts';
 import { ticks } from '../../../src/base/model/time.ts';
-import type { Expectation } from '../../../src/sim/scenario/expectation.ts';
-import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
-import type { WorkloadPlan } from '../../../src/sim/scenario/workload.ts';
+import type { Expectation } from '../../../src/scenario/expectation.ts';
+import type { Scenario } from '../../../src/scenario/scenario.ts';
+import type { WorkloadPlan } from '../../../src/sim/workloads/workload-plan.ts';
 import { only, slowDisks } from './host-faults.ts';
 import { buildScenario, type Hunt, holds, huntDice, share, type TimedAction, WORKLOAD } from './hunt-plan.ts';
 import { isolations, LinkFaults, packetFaults } from './link-faults.ts';

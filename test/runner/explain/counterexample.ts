@@ -1,7 +1,7 @@
 import type { Key } from '../../../src/base/model/ids.ts';
-import type { Action } from '../../../src/sim/scenario/act.ts';
-import type { LinkFault } from '../../../src/sim/scenario/faults/link-faults.ts';
-import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
+import type { LinkFault } from '../../../src/scenario/faults/link-faults.ts';
+import type { Scenario } from '../../../src/scenario/scenario.ts';
+import type { Action } from '../../../src/sim/acts/act.ts';
 import { createScenario } from '../run/drills.ts';
 
 const K = 'k' as Key;

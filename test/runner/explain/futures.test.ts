@@ -6,7 +6,7 @@ import { chooseRowToExplain, recordRun } from '../../../src/runner/explain/recor
 import { formatRise } from '../../../src/runner/report/terminal/odds.ts';
 import { playSimulation } from '../../../src/runner/run/simulation.ts';
 import { createRecorder } from '../../../src/runner/run/trace.ts';
-import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
+import type { Scenario } from '../../../src/scenario/scenario.ts';
 import type { Recorder } from '../../../src/sim/trace/recorder.ts';
 import { createScenario } from '../run/drills.ts';
 

@@ -2,7 +2,7 @@ import test from 'ava';
 import { must } from '../../../src/base/lib/assert.ts';
 import { chooseRowToExplain, recordRun } from '../../../src/runner/explain/recording.ts';
 import { explainFailure, type Story } from '../../../src/runner/explain/story.ts';
-import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
+import type { Scenario } from '../../../src/scenario/scenario.ts';
 import { readScenarioFile } from '../../../src/tester/scenario/read.ts';
 import { createScenario } from '../run/drills.ts';
 import { staleRead } from './counterexample.ts';

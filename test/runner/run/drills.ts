@@ -1,8 +1,8 @@
 import { ticks } from '../../../src/base/model/time.ts';
-import type { Act, Action } from '../../../src/sim/scenario/act.ts';
-import { CHECKER_NAMES, type CheckerName, type Expectation } from '../../../src/sim/scenario/expectation.ts';
-import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
-import type { WorkloadPlan } from '../../../src/sim/scenario/workload.ts';
+import { CHECKER_NAMES, type CheckerName, type Expectation } from '../../../src/scenario/expectation.ts';
+import type { Scenario } from '../../../src/scenario/scenario.ts';
+import type { Act, Action } from '../../../src/sim/acts/act.ts';
+import type { WorkloadPlan } from '../../../src/sim/workloads/workload-plan.ts';
 
 /** Changes to the default scenario. */
 export interface ScenarioOptions {

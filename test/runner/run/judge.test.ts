@@ -3,7 +3,7 @@ import { key as keyNamed } from '../../../src/base/model/ids.ts';
 import type { ExpectedAnswer, Level } from '../../../src/base/model/operation.ts';
 import { identifyRow } from '../../../src/runner/explain/identity/failures.ts';
 import { Judge, type JudgedRun, judge } from '../../../src/runner/run/judge.ts';
-import type { Expectation } from '../../../src/sim/scenario/expectation.ts';
+import type { Expectation } from '../../../src/scenario/expectation.ts';
 import type { RareEvent } from '../../../src/sim/trace/event.ts';
 import { parseOperation } from '../../check/trace/trace-events.ts';
 import {

@@ -2,7 +2,7 @@ import test from 'ava';
 import type { Level } from '../../../src/base/model/operation.ts';
 import { tick, ticks } from '../../../src/base/model/time.ts';
 import { judge } from '../../../src/runner/run/judge.ts';
-import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
+import type { Scenario } from '../../../src/scenario/scenario.ts';
 import type { RareEvent } from '../../../src/sim/trace/event.ts';
 import { replied, requested } from '../../store/checks/operation-events.ts';
 import { createScenario, type ScenarioOptions } from './drills.ts';

@@ -6,7 +6,7 @@ import { runAndJudge } from '../../../src/runner/run/judge-run.ts';
 import { groupActs } from '../../../src/runner/shrink/act-groups.ts';
 import { describeRegression, formatRegressionName } from '../../../src/runner/shrink/regression.ts';
 import { type ShrinkResult, shrink } from '../../../src/runner/shrink/shrink.ts';
-import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
+import type { Scenario } from '../../../src/scenario/scenario.ts';
 import { readScenarioFile } from '../../../src/tester/scenario/read.ts';
 import { BAD_SEED, GOOD_SEED, storm, WANTED } from './storm.ts';
 

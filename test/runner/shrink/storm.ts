@@ -1,6 +1,6 @@
 import { must } from '../../../src/base/lib/assert.ts';
 import { findFailures } from '../../../src/runner/explain/identity/failures.ts';
-import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
+import type { Scenario } from '../../../src/scenario/scenario.ts';
 import { readScenarioFile } from '../../../src/tester/scenario/read.ts';
 
 /** A scenario with many faults, few of which matter: the bug is that reads do not repair replicas. */

@@ -1,6 +1,6 @@
 import { NEVER } from '../../../src/base/lib/ratio.ts';
-import type { Act, Action } from '../../../src/sim/scenario/act.ts';
-import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
+import type { Scenario } from '../../../src/scenario/scenario.ts';
+import type { Act, Action } from '../../../src/sim/acts/act.ts';
 import type { ClassicTestcase } from '../../../src/store/classic/conf/testcase.ts';
 
 /** An act without its number. */

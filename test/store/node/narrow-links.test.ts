@@ -7,7 +7,7 @@ import { Dice, openStream } from '../../../src/base/lib/random.ts';
 import { isDefiniteAnswer } from '../../../src/check/trace/trace-index.ts';
 import { Judge } from '../../../src/runner/run/judge.ts';
 import { playSimulation } from '../../../src/runner/run/simulation.ts';
-import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
+import type { Scenario } from '../../../src/scenario/scenario.ts';
 import type { TraceEvent } from '../../../src/sim/trace/event.ts';
 import { Recorder } from '../../../src/sim/trace/recorder.ts';
 import { measureMessage } from '../../../src/store/format/message-size.ts';

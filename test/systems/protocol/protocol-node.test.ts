@@ -4,8 +4,8 @@ import { tick } from '../../../src/base/model/time.ts';
 import { simulateHostState } from '../../../src/runner/run/host-state.ts';
 import { playSimulation } from '../../../src/runner/run/simulation.ts';
 import { createRecorder } from '../../../src/runner/run/trace.ts';
-import type { Answer, Handlers, NodeContext, Protocol } from '../../../src/sim/scenario/protocol.ts';
-import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
+import type { Answer, Handlers, NodeContext, Protocol } from '../../../src/scenario/protocol.ts';
+import type { Scenario } from '../../../src/scenario/scenario.ts';
 import type { TraceEvent } from '../../../src/sim/trace/event.ts';
 import { type Draft, plainScenario } from '../../sim/world/plain-scenario.ts';
 

@@ -4,7 +4,7 @@ import test from 'ava';
 import { must } from '../../../src/base/lib/assert.ts';
 import { simulate } from '../../../src/runner/run/simulate.ts';
 import { runSeed } from '../../../src/runner/search/sweep/run-seed.ts';
-import type { ProtocolProgram } from '../../../src/sim/scenario/protocol-program.ts';
+import type { ProtocolProgram } from '../../../src/scenario/protocol-program.ts';
 import { runWithTimeLimit } from '../../../src/systems/sandbox/load/watchdog.ts';
 import { MachineBusyError } from '../../../src/systems/sandbox/tracer-error.ts';
 import { prepareTestcase } from '../../../src/tester/load.ts';

@@ -1,11 +1,7 @@
 import type { RunVerdicts } from '../../../src/runner/run/judge-run.ts';
 import { runAndJudge } from '../../../src/runner/run/judge-run.ts';
-import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
-import type {
-  ProgramOptions,
-  ProgramRunner,
-  SteppedProgram,
-} from '../../../src/sim/scenario/stepped-program.ts';
+import type { Scenario } from '../../../src/scenario/scenario.ts';
+import type { ProgramOptions, ProgramRunner, SteppedProgram } from '../../../src/scenario/stepped-program.ts';
 import type { TraceEvent } from '../../../src/sim/trace/event.ts';
 import { readScenarioFile } from '../../../src/tester/scenario/read.ts';
 

@@ -4,7 +4,7 @@ import test from 'ava';
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
 import { formatScenario } from '../../../src/runner/open/parse/format-scenario.ts';
 import { runAndJudge } from '../../../src/runner/run/judge-run.ts';
-import { findScripts } from '../../../src/sim/scenario/scenario.ts';
+import { findScripts } from '../../../src/scenario/scenario.ts';
 import { isTried } from '../../../src/tester/nemesis/tried-points.ts';
 import { CORPUS_FOLDER } from '../corpus/stores.ts';
 import { runFirstOfRow } from '../grade/search/run-row.ts';

@@ -1,8 +1,8 @@
 import test from 'ava';
 import { groupActs } from '../../../src/runner/shrink/act-groups.ts';
-import { findScripts } from '../../../src/sim/scenario/scenario.ts';
-import { SWARM_KINDS } from '../../../src/sim/scenario/swarm/kinds.ts';
-import { SwarmRandom } from '../../../src/sim/scenario/swarm/swarm-random.ts';
+import { SwarmRandom } from '../../../src/scenario/faults/draw/swarm-random.ts';
+import { SWARM_KINDS } from '../../../src/scenario/faults/swarm-kinds.ts';
+import { findScripts } from '../../../src/scenario/scenario.ts';
 import { Interpreter } from '../../../src/tester/nemesis/interpreter.ts';
 import { mixRounds } from '../../../src/tester/nemesis/plan/select.ts';
 import { readScenarioFile } from '../../../src/tester/scenario/read.ts';

@@ -1,6 +1,6 @@
 /** A cluster that only makes the events which scripts react to, so that a whole run takes milliseconds. */
 
-import { findScripts } from '../../../src/sim/scenario/scenario.ts';
+import { findScripts } from '../../../src/scenario/scenario.ts';
 import { listSituations, planRun } from '../../../src/tester/grade/search/situations.ts';
 import { Interpreter } from '../../../src/tester/nemesis/interpreter.ts';
 import { readScenarioFile } from '../../../src/tester/scenario/read.ts';

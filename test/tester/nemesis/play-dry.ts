@@ -1,4 +1,4 @@
-import { findScripts } from '../../../src/sim/scenario/scenario.ts';
+import { findScripts } from '../../../src/scenario/scenario.ts';
 import { Interpreter } from '../../../src/tester/nemesis/interpreter.ts';
 
 /** Returns the scenario with the acts that its scripts choose if no host ever does anything. */

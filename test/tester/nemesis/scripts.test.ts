@@ -1,8 +1,8 @@
 /** What each generator does to a cluster that reacts. */
 
 import test from 'ava';
-import { findScripts } from '../../../src/sim/scenario/scenario.ts';
-import { SwarmRandom } from '../../../src/sim/scenario/swarm/swarm-random.ts';
+import { SwarmRandom } from '../../../src/scenario/faults/draw/swarm-random.ts';
+import { findScripts } from '../../../src/scenario/scenario.ts';
 import { withRoundsPlan } from '../../../src/tester/explore/search/rounds/plan.ts';
 import { allowsProbes } from '../../../src/tester/nemesis/client.ts';
 import { Interpreter } from '../../../src/tester/nemesis/interpreter.ts';

@@ -1,7 +1,7 @@
 /** Small applications with bugs that the variable FIXED removes. */
 
 import { join } from 'node:path';
-import type { RaceSettings } from '../../../src/sim/scenario/services.ts';
+import type { RaceSettings } from '../../../src/scenario/services.ts';
 import { quoteWord } from '../../../src/systems/process/command-words.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 

@@ -2,7 +2,7 @@ import test from 'ava';
 import { version } from '../../../src/base/os/home.ts';
 import { formatBriefScenario, formatScenario } from '../../../src/runner/open/parse/format-scenario.ts';
 import { removeWorkload } from '../../../src/runner/shrink/fewer-hosts.ts';
-import { buildScenario } from '../../../src/sim/scenario/build.ts';
+import { buildScenario } from '../../../src/scenario/build.ts';
 import { parseScenario } from '../../../src/tester/scenario/read.ts';
 
 const SHRUNK = `services: { db: { file: server.js, port: 8000 } }

@@ -1,8 +1,8 @@
 import test from 'ava';
 import { formatScenario } from '../../../src/runner/open/parse/format-scenario.ts';
-import { buildScenario } from '../../../src/sim/scenario/build.ts';
+import { buildScenario } from '../../../src/scenario/build.ts';
 import { parseScenario } from '../../../src/tester/scenario/read.ts';
-import { assertSame } from '../../sim/scenario/assert-same.ts';
+import { assertSame } from '../../scenario/assert-same.ts';
 
 const TEXT = `title: a
 services:

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { adviseOnShell, listShellRemarks } from '../../../src/sim/scenario/shell-syntax.ts';
+import { adviseOnShell, listShellRemarks } from '../../../src/scenario/shell-syntax.ts';
 import { splitCommand } from '../../../src/systems/process/command-words.ts';
 import { fillCommandWords } from '../../../src/tester/services/transports/command.ts';
 

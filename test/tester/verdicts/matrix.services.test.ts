@@ -3,8 +3,8 @@
 import test, { type ExecutionContext } from 'ava';
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
 import { playRun } from '../../../src/runner/run/judge-run.ts';
-import type { Expectation } from '../../../src/sim/scenario/expectation.ts';
-import type { Scenario } from '../../../src/sim/scenario/scenario.ts';
+import type { Expectation } from '../../../src/scenario/expectation.ts';
+import type { Scenario } from '../../../src/scenario/scenario.ts';
 import type { RareEvent } from '../../../src/sim/trace/event.ts';
 import { isExplained, type Operation } from '../../runner/run/find-order.ts';
 import { IS_SOAK } from '../../soak.ts';

@@ -2,7 +2,7 @@ import { must } from '../../../base/lib/assert.ts';
 import type { Recording } from '../../../runner/explain/recording.ts';
 import { describeRecording } from '../../../runner/report/recording/describe-recording.ts';
 import type { RecordedRun } from '../../../runner/report/recording/recorded-run.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 import { DEFAULT_SEAT } from '../../../store/node/core/membership/seat.ts';
 import type { NodeFault } from '../../controller/fault-log.ts';
 import type { NodeRecording } from '../../server/flight/read-events.ts';

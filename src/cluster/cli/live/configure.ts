@@ -6,7 +6,7 @@ import { findSimilarName } from '../../../base/lib/similar-name.ts';
 import { parseInteger } from '../../../base/os/parse-number.ts';
 import { readText } from '../../../base/os/read-text.ts';
 import { badInput, badUsage, withinLimits } from '../../../base/os/user-error.ts';
-import { parseYaml, toValue } from '../../../sim/scenario/file/parse-yaml.ts';
+import { parseYaml, toValue } from '../../../scenario/yaml/parse-yaml.ts';
 import { splitAddress } from '../../server/address.ts';
 import type { Configuration, ConfigurationSource } from '../../server/configuration.ts';
 import { readConfiguration, toKebabCase } from '../../server/configuration.ts';

@@ -3,7 +3,7 @@ import { createActDetails } from '../../../cli/run/act-details.ts';
 import { ActFormatter } from '../../../runner/report/terminal/act-formatter.ts';
 import type { Paint } from '../../../runner/report/terminal/paint.ts';
 import { ClientHistory, chooseHistoryModel } from '../../../runner/run/client-history.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
 
 const TERMINAL_INTERVAL_MS = 200;

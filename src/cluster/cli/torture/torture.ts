@@ -19,7 +19,7 @@ import type { ScenarioResult } from '../../../runner/run/result.ts';
 import { type RunListeners, type SimulatedRun, simulate } from '../../../runner/run/simulate.ts';
 import { createRecorder } from '../../../runner/run/trace.ts';
 import type { Verdict } from '../../../runner/run/verdict.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
 import { NODE_WORDING } from '../../../sim/trace/format/wording.ts';
 import { RunMeasurer } from '../../../store/facts/run-measurer.ts';

@@ -1,7 +1,7 @@
 /** Lists the failures of a run, each with its identity. */
 
 import { type InvariantError, must } from '../../../base/lib/assert.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 import type { Played } from '../../../sim/world/simulation-options.ts';
 import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
 import { describeProcess, type FailureIdentity, formatFingerprint } from '../../run/failure-identity.ts';

@@ -3,17 +3,17 @@
  * schema of scenario files: its structure as plain data.
  */
 
-import { MAX_HOST_COUNT } from '../../../sim/scenario/file/cluster-fields.ts';
-import { COMMON_FIELD_NAMES, createEntrySchemas } from '../../../sim/scenario/file/fault-field.ts';
-import { formatGuide } from '../../../sim/scenario/file/guide.ts';
+import type { Json } from '../../../scenario/fields/schema-builders.ts';
+import { MAX_HOST_COUNT } from '../../../scenario/file/cluster-fields.ts';
+import { COMMON_FIELD_NAMES, createEntrySchemas } from '../../../scenario/file/fault-field.ts';
+import { formatGuide } from '../../../scenario/file/guide.ts';
 import {
   createOutline,
   type Outline,
   type OutlineField,
   toJsonSchema,
-} from '../../../sim/scenario/file/outline.ts';
-import type { ExtensionFields } from '../../../sim/scenario/file/scenario-fields.ts';
-import type { Json } from '../../../sim/scenario/file/schema-builders.ts';
+} from '../../../scenario/file/outline.ts';
+import type { ExtensionFields } from '../../../scenario/file/scenario-fields.ts';
 import { createFileSchema } from './scenario-file.ts';
 
 const JSON_SCHEMA_DIALECT = 'https://json-schema.org/draft/2020-12/schema';

@@ -1,8 +1,8 @@
 /** Parses a testcase, choosing the format by file extension: classic (`.conf`) or scenario (YAML or JSON). */
 
-import type { Baseline } from '../../../sim/scenario/baseline.ts';
-import type { ScenarioFile } from '../../../sim/scenario/file/scenario-fields.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { Baseline } from '../../../scenario/baseline.ts';
+import type { ScenarioFile } from '../../../scenario/file/scenario-fields.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 import { findSettingOfConfName, parseClassic } from '../../../store/classic/conf/testcase.ts';
 import { buildVaried, type ClassicChanges } from '../../../store/classic/conf/vary.ts';
 

@@ -6,7 +6,7 @@ import { formatCount } from '../../../base/lib/words.ts';
 import { version } from '../../../base/os/home.ts';
 import { writeFile } from '../../../base/os/make-folder.ts';
 import type { PointsRow } from '../../../check/points-table.ts';
-import { runsStore } from '../../../sim/scenario/own-node.ts';
+import { runsStore } from '../../../scenario/own-node.ts';
 import { type FailureOdds, findDecisiveRise } from '../../explain/futures.ts';
 import type { Recording } from '../../explain/recording.ts';
 import type { Story } from '../../explain/story.ts';

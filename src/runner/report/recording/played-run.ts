@@ -1,9 +1,9 @@
 import { catchError } from '../../../base/lib/attempt.ts';
 import { compareText } from '../../../base/lib/order.ts';
 import { tick } from '../../../base/model/time.ts';
-import { listHostNames } from '../../../sim/scenario/host-names.ts';
-import { refusesRequests, runsStore } from '../../../sim/scenario/own-node.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { listHostNames } from '../../../scenario/host-names.ts';
+import { refusesRequests, runsStore } from '../../../scenario/own-node.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 import type { RareEvent, TraceEvent } from '../../../sim/trace/event.ts';
 import { readFaultChange } from '../../../sim/trace/fault-periods.ts';
 import { findSignal } from '../../../sim/trace/process-note.ts';

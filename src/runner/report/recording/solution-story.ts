@@ -3,7 +3,7 @@
 import { must } from '../../../base/lib/assert.ts';
 import { joinWithAnd } from '../../../base/lib/words.ts';
 import { nodeId } from '../../../base/model/ids.ts';
-import type { SolutionPacket } from '../../../sim/scenario/process-program.ts';
+import type { SolutionPacket } from '../../../scenario/process-program.ts';
 import type { TraceEvent } from '../../../sim/trace/event.ts';
 import { nodeName } from '../../../sim/trace/format/name.ts';
 import { draftLine, draftMergeableLine, type LineDraft } from '../../explain/steps/line.ts';

@@ -1,5 +1,5 @@
-import { runsStore } from '../../../sim/scenario/own-node.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { runsStore } from '../../../scenario/own-node.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 import { countKeysByCopies } from '../../run/simulate.ts';
 import { closeSimulation, openSimulation } from '../../run/simulation.ts';
 import { createRecorder } from '../../run/trace.ts';

@@ -3,7 +3,7 @@ import { nodeId } from '../../../base/model/ids.ts';
 import { tick as tickOf } from '../../../base/model/time.ts';
 import { EventReader } from '../../../check/formats/event-reader.ts';
 import { judgeEvents } from '../../../check/judge-events.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 import type { TraceEvent } from '../../../sim/trace/event.ts';
 import type { Story } from '../../explain/story.ts';
 import { formatWithOwnNode } from '../../open/parse/format-scenario.ts';

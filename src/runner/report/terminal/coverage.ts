@@ -1,9 +1,9 @@
 /** Says what the runs of a cluster have tested, and what they have not. */
 import { formatCount, joinWithAnd } from '../../../base/lib/words.ts';
-import { FIRST_SWARM_ACT_NUMBER } from '../../../sim/scenario/expand/expansion.ts';
-import { UNCHECKED } from '../../../sim/scenario/expectation.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { adviseDeletes, listTargetHosts, omitsDeletes } from '../../../sim/scenario/scenario.ts';
+import { UNCHECKED } from '../../../scenario/expectation.ts';
+import { FIRST_SWARM_ACT_NUMBER } from '../../../scenario/faults/expansion/expansion.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
+import { adviseDeletes, listTargetHosts, omitsDeletes } from '../../../scenario/scenario.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
 import type { Coverage } from '../../run/recovery/coverage.ts';
 import { hadFault, listIdleActions } from '../../run/recovery/coverage.ts';

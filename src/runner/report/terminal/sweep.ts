@@ -1,7 +1,7 @@
 import { MAX_SEED } from '../../../base/lib/random.ts';
 import { formatCount } from '../../../base/lib/words.ts';
 import { mergeCaveats } from '../../../base/model/caveat.ts';
-import { isGoal } from '../../../sim/scenario/goal.ts';
+import { isGoal } from '../../../scenario/goal.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
 import { ACTION_CLAIM, addCoverage } from '../../run/recovery/coverage.ts';
 import { VERDICT_NAMES } from '../../run/verdict.ts';

@@ -5,10 +5,10 @@ import type { HostState } from '../../../check/recovery/states.ts';
 import { checkStates } from '../../../check/recovery/states.ts';
 import type { Judgement } from '../../../check/trace/witness.ts';
 import { undecided } from '../../../check/verdict.ts';
-import { DEFAULT_RECOVERY_TICKS } from '../../../sim/scenario/rounds/failover.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { findSecondCommand } from '../../../sim/scenario/shell-syntax.ts';
-import { groupStateHosts } from '../../../sim/scenario/state-groups.ts';
+import { DEFAULT_RECOVERY_TICKS } from '../../../scenario/rounds/failover.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
+import { findSecondCommand } from '../../../scenario/shell-syntax.ts';
+import { groupStateHosts } from '../../../scenario/state-groups.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import { createWording } from '../create-wording.ts';
 

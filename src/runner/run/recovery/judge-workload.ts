@@ -7,10 +7,10 @@ import { checkWorkload } from '../../../check/recovery/workload.ts';
 import type { TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { Judgement } from '../../../check/trace/witness.ts';
 import { undecided, vacuous } from '../../../check/verdict.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { isSentAsPut } from '../../../sim/scenario/scenario.ts';
-import { isAtomicKind, listWrites } from '../../../sim/scenario/workload.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
+import { isSentAsPut } from '../../../scenario/scenario.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
+import { isAtomicKind, listWrites } from '../../../sim/workloads/workload-plan.ts';
 import { collectCalls } from '../judge-calls.ts';
 import { listAccesses } from './judge-recovery.ts';
 

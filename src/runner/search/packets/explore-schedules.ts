@@ -1,4 +1,4 @@
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 import type { JudgedRun } from '../../run/judge.ts';
 import { delayScenario } from '../../shrink/times.ts';
 import { listDelayedVariants, listExtendedSchedules } from './next-schedules.ts';

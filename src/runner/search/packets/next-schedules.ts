@@ -1,5 +1,5 @@
 /** Derives new schedules from a finished run. A schedule lists deviations: lost or late packets. */
-import { getLastTick } from '../../../sim/scenario/scenario.ts';
+import { getLastTick } from '../../../scenario/scenario.ts';
 import type { TrackedPacket } from '../../run/packet-tracker.ts';
 import { isHeartbeat } from '../../shrink/packets.ts';
 import type { Deviation, Schedule, ScheduleResult } from './run-schedule.ts';

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { INSTALL_ROOT, version } from '../../../base/os/home.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 import { readScenarioFile } from '../../open/parse/scenario-file.ts';
 import { runsCommands } from '../../run/scenario-kind.ts';
 import { runSeed } from './run-seed.ts';

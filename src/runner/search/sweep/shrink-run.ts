@@ -3,7 +3,7 @@
 import { basename } from 'node:path';
 import { must } from '../../../base/lib/assert.ts';
 import { maskSecrets } from '../../../base/os/secrets.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 import { relocateScenarioPaths } from '../../../systems/protocol/load/relocate.ts';
 import type { Failure } from '../../explain/identity/failures.ts';
 import { formatBriefScenario, formatScenario } from '../../open/parse/format-scenario.ts';

@@ -1,8 +1,8 @@
 import { assert } from '../../../base/lib/assert.ts';
 import { draw, scale } from '../../../base/lib/random.ts';
-import { getLinkFault, type LinkFault } from '../../scenario/faults/link-faults.ts';
-import type { PacketRule, RuleContext, RuleStage } from '../../scenario/faults/links/link-rule.ts';
-import { RULE_STAGES } from '../../scenario/faults/links/link-rule.ts';
+import { getLinkFault, type LinkFault } from '../../../scenario/faults/link-faults.ts';
+import type { PacketRule, RuleContext, RuleStage } from '../../acts/link-rule.ts';
+import { RULE_STAGES } from '../../acts/link-rule.ts';
 import { hostNumber } from '../node-ids.ts';
 import type { RandomStreams } from '../random-streams.ts';
 import { createLatencySource } from './latency-shape.ts';

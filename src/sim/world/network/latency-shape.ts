@@ -1,7 +1,7 @@
 import { assert, unreachable } from '../../../base/lib/assert.ts';
 import { draw, type RandomStream, scale } from '../../../base/lib/random.ts';
-import type { LatencyShape } from '../../scenario/faults/links/latency-shape.ts';
-import type { Packet } from '../../scenario/faults/links/link-rule.ts';
+import type { LatencyShape } from '../../acts/latency-shape.ts';
+import type { Packet } from '../../acts/link-rule.ts';
 import type { RandomStreams } from '../random-streams.ts';
 import { EXPONENTIAL_EDGES, EXPONENTIAL_UNIT } from './exponential-table.ts';
 import { RandomShare } from './random-share.ts';

@@ -1,8 +1,8 @@
 import { formatPercent, type Ratio } from '../../../base/lib/ratio.ts';
 import { ticks } from '../../../base/model/time.ts';
-import type { Act } from '../../../sim/scenario/act.ts';
-import type { CheckerName } from '../../../sim/scenario/expectation.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { CheckerName } from '../../../scenario/expectation.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
+import type { Act } from '../../../sim/acts/act.ts';
 import type { Settings } from '../../node/settings.ts';
 import { buildClassic, createLossActs } from './build.ts';
 import { chooseDetectorSettings } from './settings.ts';

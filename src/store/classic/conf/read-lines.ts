@@ -1,4 +1,4 @@
-import { type Diagnostic, type Place, ScenarioError } from '../../../sim/scenario/scenario-error.ts';
+import { type Diagnostic, type Place, ScenarioError } from '../../../scenario/scenario-error.ts';
 
 /** One `NAME: value` line of a `.conf` file, with the source positions of the name and the value. */
 export interface ConfLine {

@@ -1,7 +1,7 @@
 import { must } from '../../../base/lib/assert.ts';
 import { NEVER, parseRatio, type Ratio } from '../../../base/lib/ratio.ts';
 import { findSimilarName } from '../../../base/lib/similar-name.ts';
-import { type Diagnostic, throwIfErrors } from '../../../sim/scenario/scenario-error.ts';
+import { type Diagnostic, throwIfErrors } from '../../../scenario/scenario-error.ts';
 import { CLASSIC } from '../../node/profiles.ts';
 import type { DetectorName } from '../../node/settings.ts';
 import { type ConfLine, readConfLines } from './read-lines.ts';

@@ -1,8 +1,8 @@
 import type { Ratio } from '../../../base/lib/ratio.ts';
 import { doQuorumsOverlap } from '../../../base/model/quorums.ts';
-import type { CheckerName } from '../../../sim/scenario/expectation.ts';
-import type { LatencyShape } from '../../../sim/scenario/faults/links/latency-shape.ts';
-import type { Scenario, SettingsOverrides } from '../../../sim/scenario/scenario.ts';
+import type { CheckerName } from '../../../scenario/expectation.ts';
+import type { Scenario, SettingsOverrides } from '../../../scenario/scenario.ts';
+import type { LatencyShape } from '../../../sim/acts/latency-shape.ts';
 import { hasCapacity } from '../../node/cache/cache-settings.ts';
 import { resolveSettings } from '../../node/profiles.ts';
 import { buildClassic } from './build.ts';

@@ -1,5 +1,5 @@
 import type { Operation } from '../../../base/model/operation.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
 import type { AnyNote } from '../../../sim/trace/kinds.ts';
 import { LineBuffer } from '../../../sim/trace/line-buffer.ts';

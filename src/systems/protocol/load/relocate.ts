@@ -1,6 +1,6 @@
 import { dirname, relative, resolve, sep } from 'node:path';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import type { ProcessPlan, WorkloadHostPlan } from '../../../sim/scenario/services.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
+import type { ProcessPlan, WorkloadHostPlan } from '../../../scenario/services.ts';
 import { moveCommand } from '../../process/command-words.ts';
 
 /**

@@ -1,4 +1,4 @@
-import type { NodeRuntime } from '../../../sim/scenario/protocol-program.ts';
+import type { NodeRuntime } from '../../../scenario/protocol-program.ts';
 import type { EventLoop } from './event-loop.ts';
 import { formatLine } from './format-value.ts';
 

@@ -1,5 +1,5 @@
-import { getEpochMs } from '../../../sim/scenario/date.ts';
-import type { NodeRuntime } from '../../../sim/scenario/protocol-program.ts';
+import { getEpochMs } from '../../../scenario/date.ts';
+import type { NodeRuntime } from '../../../scenario/protocol-program.ts';
 import { CustomProtocolError } from '../custom-protocol-error.ts';
 import { JobQueue } from './job-queue.ts';
 

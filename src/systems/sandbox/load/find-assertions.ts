@@ -1,4 +1,4 @@
-import { toGoal } from '../../../sim/scenario/goal.ts';
+import { toGoal } from '../../../scenario/goal.ts';
 
 /**
  * The assertions that a protocol or service contains. `always(name, condition)` must hold in every run, and

@@ -8,7 +8,7 @@ import {
   textFlag,
   textFlagWithDefault,
 } from '../../../cli/flags.ts';
-import { TOPOLOGIES, WORKLOAD_NAMES } from '../../../sim/scenario/maelstrom/call-workload.ts';
+import { TOPOLOGIES, WORKLOAD_NAMES } from '../../../scenario/maelstrom/call-workload.ts';
 
 const MAX_PORT = 65_535;
 const DEFAULT_NODE_COUNT = '5';

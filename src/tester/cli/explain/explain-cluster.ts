@@ -11,7 +11,7 @@ import type { Paint } from '../../../runner/report/terminal/paint.ts';
 import { formatSteps, wrapText } from '../../../runner/report/terminal/story.ts';
 import { createWording } from '../../../runner/run/create-wording.ts';
 import type { JudgedRow } from '../../../runner/run/judge.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 import { collectEvidence } from '../../services/explain/trail/evidence.ts';
 import type { Crash } from '../../services/explain/trail/file-calls.ts';
 import { tellFileCalls } from '../../services/explain/trail/tell-file-calls.ts';

@@ -7,7 +7,7 @@ import { out } from '../../../cli/output.ts';
 import { isOfOneThread, type Stop, type StoryLine } from '../../../runner/explain/steps/line.ts';
 import type { Paint } from '../../../runner/report/terminal/paint.ts';
 import { createWording } from '../../../runner/run/create-wording.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
 import type { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
 import { readStacks, type Stack } from '../../services/inspect/read-stacks.ts';

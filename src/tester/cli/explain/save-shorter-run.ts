@@ -7,7 +7,7 @@ import type { Failure } from '../../../runner/explain/identity/failures.ts';
 import { formatBriefScenario } from '../../../runner/open/parse/format-scenario.ts';
 import { shrink } from '../../../runner/shrink/shrink.ts';
 import type { Size } from '../../../runner/shrink/size.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 import { relocateScenarioPaths } from '../../../systems/protocol/load/relocate.ts';
 import { limitRuns } from './limit-runs.ts';
 

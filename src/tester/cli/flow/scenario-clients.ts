@@ -1,8 +1,8 @@
 /** Reads and replaces the clients in the text of a scenario. */
 
 import { type Document, isMap, isScalar, stringify, visit } from 'yaml';
-import { toPlainValue } from '../../../sim/scenario/file/convert-yaml-tree.ts';
-import { cleanYaml, parseYaml } from '../../../sim/scenario/file/parse-yaml.ts';
+import { toPlainValue } from '../../../scenario/yaml/convert-yaml-tree.ts';
+import { cleanYaml, parseYaml } from '../../../scenario/yaml/parse-yaml.ts';
 import { createsRoleTrigger } from '../../race/flow/sqlite.ts';
 import { setField } from './set-field.ts';
 

@@ -1,5 +1,5 @@
 import { isMap, isNode, isScalar } from 'yaml';
-import { parseYaml } from '../../../sim/scenario/file/parse-yaml.ts';
+import { parseYaml } from '../../../scenario/yaml/parse-yaml.ts';
 
 /** Sets a field of the mapping at `path` in YAML, and leaves all other text as it is. Returns undefined if the mapping is missing or shared. */
 export function setField(

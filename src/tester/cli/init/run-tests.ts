@@ -1,7 +1,7 @@
 /** Runs a project's own tests as the client of a draft, within a budget of real time. */
 
 import { dropSnapshots } from '../../../runner/run/snapshots.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 import { prepareTestcase } from '../../load.ts';
 import {
   type FlowRequest,

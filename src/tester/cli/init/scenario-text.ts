@@ -1,7 +1,7 @@
 /** Reads and extends the text of a scenario that may be incomplete, without changing what its owner has written. */
 
 import { isMap, isScalar, type Scalar } from 'yaml';
-import { parseYaml, toValue } from '../../../sim/scenario/file/parse-yaml.ts';
+import { parseYaml, toValue } from '../../../scenario/yaml/parse-yaml.ts';
 import { setField } from '../flow/set-field.ts';
 import type { ClientPorts, Port } from './ports.ts';
 

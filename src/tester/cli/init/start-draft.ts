@@ -3,7 +3,7 @@ import { EXIT, type ExitStatus } from '../../../base/os/exit-status.ts';
 import { isUserError } from '../../../runner/open/internal-error.ts';
 import { judge } from '../../../runner/run/judge.ts';
 import { simulate } from '../../../runner/run/simulate.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
 import type { AnyNote } from '../../../sim/trace/kinds.ts';
 import { formatLogLine } from '../../../sim/trace/process-note.ts';

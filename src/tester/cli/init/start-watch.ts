@@ -1,5 +1,5 @@
 import { LIMITS } from '../../../base/lib/limits.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 import type { SocketEvent, SocketObserver } from '../../../sim/trace/socket-event.ts';
 import { ResponseLimitError } from '../../../systems/sandbox/custom-protocol-error.ts';
 import type { Login, ObservedConnection } from '../../init/observed-start.ts';

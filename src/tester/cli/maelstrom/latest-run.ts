@@ -2,7 +2,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { badInput } from '../../../base/os/user-error.ts';
 import { findMax } from '../../../check/collections.ts';
-import { WORKLOAD_NAMES } from '../../../sim/scenario/maelstrom/call-workload.ts';
+import { WORKLOAD_NAMES } from '../../../scenario/maelstrom/call-workload.ts';
 
 /** Returns the folder of the run that `maelstrom test` wrote last. */
 export function findLatestRun(outFolder: string): string {

@@ -2,8 +2,8 @@ import { parseInteger } from '../../../base/os/parse-number.ts';
 import { quote } from '../../../base/os/quote.ts';
 import { badUsage } from '../../../base/os/user-error.ts';
 import { parseConsistencyModels } from '../../../cli/parse-levels.ts';
-import type { TopologyName, WorkloadName } from '../../../sim/scenario/maelstrom/call-workload.ts';
-import { listNodeNames } from '../../../sim/scenario/maelstrom/node-names.ts';
+import type { TopologyName, WorkloadName } from '../../../scenario/maelstrom/call-workload.ts';
+import { listNodeNames } from '../../../scenario/maelstrom/node-names.ts';
 
 /** The flags of `maelstrom test`, which mirror those of Jepsen's Maelstrom. Numbers are still unparsed. */
 export interface MaelstromOptions {

@@ -6,7 +6,7 @@ import type { Stop, StoryLine } from '../../../runner/explain/steps/line.ts';
 import { explainFailure, type Story } from '../../../runner/explain/story.ts';
 import { formatRunCommand } from '../../../runner/open/run-command.ts';
 import { listChosenRows } from '../../../runner/search/accepted/choose-failure.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 import type { ServicesStory } from '../../services/explain/tell-services.ts';
 
 /** Returns the command that saves a host at the most decisive step, if the story has one. */

@@ -9,7 +9,7 @@ import { createWording } from '../../../runner/run/create-wording.ts';
 import type { JudgedRow, JudgedRun } from '../../../runner/run/judge.ts';
 import { formatKey } from '../../../runner/search/accepted/failure-key.ts';
 import { listPreviousKeys } from '../../../runner/search/accepted/released-keys.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 import type { ServicesStory } from '../../services/explain/tell-services.ts';
 import { createOutputFilter } from '../../services/explain/trail/quote-hosts.ts';
 import { isOfCluster } from '../../services/explain/trail/tell-cluster.ts';

@@ -2,7 +2,7 @@
 
 import { must } from '../../../base/lib/assert.ts';
 import { Dice, MAX_SEED, openStream } from '../../../base/lib/random.ts';
-import type { AimedFault } from '../../../sim/scenario/faults/aimed/aimed-fault.ts';
+import type { AimedFault } from '../../../sim/acts/aimed-fault.ts';
 import { interleave, isAfterHeal, listFaults, type Terrain } from './fault-menu.ts';
 import { type ExploreOptions, type FaultExploration, Search } from './search.ts';
 import { mergeTimeouts, type Target } from './targets.ts';

@@ -1,5 +1,5 @@
 /** Which faults are tried at a point, the most promising first. */
-import type { AimedFault, Effect, Position } from '../../../sim/scenario/faults/aimed/aimed-fault.ts';
+import type { AimedFault, Effect, Position } from '../../../sim/acts/aimed-fault.ts';
 import { mergeTimeouts, type Target } from './targets.ts';
 
 /** What the run without faults has shown. */

@@ -6,7 +6,7 @@ import { formatKey } from '../../../runner/search/accepted/failure-key.ts';
 import { describeRegression } from '../../../runner/shrink/regression.ts';
 import { type ShrinkResult, shrink } from '../../../runner/shrink/shrink.ts';
 import { measureSize } from '../../../runner/shrink/size.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 
 export interface FindingsToShrink {
   readonly keys: readonly string[];

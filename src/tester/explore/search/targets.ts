@@ -1,13 +1,8 @@
 /** Reduces the points of a run to those that differ, and finds the timeouts of its programs. */
 import { MASK } from '../../../base/os/masker.ts';
 import { maskText } from '../../../base/os/secrets.ts';
-import {
-  type Aim,
-  type FaultPoint,
-  matchesAim,
-  type Survey,
-} from '../../../sim/scenario/faults/aimed/aimed-fault.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
+import { type Aim, type FaultPoint, matchesAim, type Survey } from '../../../sim/acts/aimed-fault.ts';
 
 /** A point, with an aim that hits it. */
 export interface Target {

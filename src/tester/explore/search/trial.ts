@@ -9,17 +9,17 @@ import { listIdleActions } from '../../../runner/run/recovery/coverage.ts';
 import { type Tally, tallyRun } from '../../../runner/run/tally.ts';
 import { formatKey, type ReleasedKeys } from '../../../runner/search/accepted/failure-key.ts';
 import { formatReleasedExploreKey, listPreviousKeys } from '../../../runner/search/accepted/released-keys.ts';
-import type { Act } from '../../../sim/scenario/act.ts';
-import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY } from '../../../sim/scenario/expand/expansion.ts';
+import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY } from '../../../scenario/faults/expansion/expansion.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
+import { findCode } from '../../../scenario/scenario.ts';
+import { nameServiceHosts } from '../../../scenario/services.ts';
+import type { Act } from '../../../sim/acts/act.ts';
 import {
   type AimedFault,
   MAX_SURVEY_POINTS,
   matchesAim,
   type Survey,
-} from '../../../sim/scenario/faults/aimed/aimed-fault.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { findCode } from '../../../sim/scenario/scenario.ts';
-import { nameServiceHosts } from '../../../sim/scenario/services.ts';
+} from '../../../sim/acts/aimed-fault.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
 import type { AnyNote } from '../../../sim/trace/kinds.ts';
 import { formatLogLine } from '../../../sim/trace/process-note.ts';

@@ -3,8 +3,8 @@
 import { stringify } from 'yaml';
 import { must } from '../../../base/lib/assert.ts';
 import { formatCount, joinWithAnd } from '../../../base/lib/words.ts';
-import type { Expectation } from '../../../sim/scenario/expectation.ts';
-import { findStated, isDefault } from '../../../sim/scenario/promises.ts';
+import type { Expectation } from '../../../scenario/expectation.ts';
+import { findStated, isDefault } from '../../../scenario/promises.ts';
 import { listOwnActs } from '../../explore/search/rounds/plan.ts';
 import type { RoundChoice } from '../../nemesis/plan/expand.ts';
 import { AIMED } from '../search/aim-faults.ts';

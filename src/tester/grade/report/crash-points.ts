@@ -1,8 +1,8 @@
 /** What the rows say of their crash points. */
 
 import { formatCount, joinWithAnd } from '../../../base/lib/words.ts';
-import type { Baseline } from '../../../sim/scenario/baseline.ts';
-import type { CrashPoint } from '../../../sim/scenario/rounds/scripts.ts';
+import type { Baseline } from '../../../scenario/baseline.ts';
+import type { CrashPoint } from '../../../scenario/rounds/scripts.ts';
 import {
   isDangerous,
   isMissed,

@@ -1,7 +1,7 @@
 /** The last stage of a grading: the faults that the store has survived, at rare moments. */
 
 import { must } from '../../../base/lib/assert.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 import { exploreRounds, NO_MOMENT } from '../../explore/search/rounds/explore-rounds.ts';
 import type { Trial, TrialResult } from '../../explore/search/trial.ts';
 import type { Grader, GradingOptions } from './grader.ts';

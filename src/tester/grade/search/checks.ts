@@ -1,12 +1,12 @@
 /** Which checkers fill the columns of the table, and which of them the scenario promises. */
 
 import { CONSISTENCY_MODELS } from '../../../check/consistency/check-model.ts';
-import type { CheckerName, Expectation } from '../../../sim/scenario/expectation.ts';
-import { UNCHECKED } from '../../../sim/scenario/expectation.ts';
-import { ISOLATION_LEVELS } from '../../../sim/scenario/file/expectation-fields.ts';
-import { findStated, listPromises } from '../../../sim/scenario/promises.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { findAtomicWorkload } from '../../../sim/scenario/workload.ts';
+import type { CheckerName, Expectation } from '../../../scenario/expectation.ts';
+import { UNCHECKED } from '../../../scenario/expectation.ts';
+import { ISOLATION_LEVELS } from '../../../scenario/file/expectation-fields.ts';
+import { findStated, listPromises } from '../../../scenario/promises.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
+import { findAtomicWorkload } from '../../../sim/workloads/workload-plan.ts';
 
 export const COLUMNS = ['writes', 'agreement', 'reads', 'recovery', 'other'] as const;
 export type Column = (typeof COLUMNS)[number];

@@ -9,7 +9,7 @@ import type { StoryLine } from '../../../runner/explain/steps/line.ts';
 import { createWording } from '../../../runner/run/create-wording.ts';
 import type { JudgedRow } from '../../../runner/run/judged-row.ts';
 import { formatKey, shortenKey } from '../../../runner/search/accepted/failure-key.ts';
-import { listTargetHosts } from '../../../sim/scenario/scenario.ts';
+import { listTargetHosts } from '../../../scenario/scenario.ts';
 import { type FaultPeriod, listFaultPeriods } from '../../../sim/trace/fault-periods.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import { ClusterWatch } from '../../services/baseline/cluster-watch.ts';

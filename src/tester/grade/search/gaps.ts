@@ -5,7 +5,7 @@ import type { TraceIndex } from '../../../check/trace/trace-index.ts';
 import { listAccesses } from '../../../runner/run/recovery/judge-recovery.ts';
 import { type IdleFunction, listIdleFunctions } from '../../../runner/run/recovery/judge-workload.ts';
 import type { Tally } from '../../../runner/run/tally.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
 import { readFaultChange } from '../../../sim/trace/fault-periods.ts';
 import { BUSY, NO_FAULT } from '../../nemesis/catalogue.ts';

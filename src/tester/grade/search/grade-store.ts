@@ -6,10 +6,10 @@
 import { must } from '../../../base/lib/assert.ts';
 import { rotate } from '../../../base/lib/order.ts';
 import { Budget } from '../../../base/os/budget.ts';
-import { NO_FAILOVER } from '../../../sim/scenario/rounds/failover.ts';
-import type { RoundLimits } from '../../../sim/scenario/rounds/limits.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { adviseDeletes, omitsDeletes } from '../../../sim/scenario/scenario.ts';
+import { NO_FAILOVER } from '../../../scenario/rounds/failover.ts';
+import type { RoundLimits } from '../../../scenario/rounds/limits.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
+import { adviseDeletes, omitsDeletes } from '../../../scenario/scenario.ts';
 import { aimFaults } from './aim-faults.ts';
 import { chooseSituations, FIRST_ROWS, findIdleChoice, sortByLikelyFailure } from './choose-rows.ts';
 import type { DueRun, EarlierCause } from './earlier-cause.ts';

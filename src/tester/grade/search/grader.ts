@@ -2,7 +2,7 @@
 
 import type { Budget } from '../../../base/os/budget.ts';
 import type { AcceptedKeys } from '../../../runner/search/accepted/accepted-keys.ts';
-import type { Expectation } from '../../../sim/scenario/expectation.ts';
+import type { Expectation } from '../../../scenario/expectation.ts';
 import type { Trial } from '../../explore/search/trial.ts';
 import type { RoundChoice } from '../../nemesis/plan/expand.ts';
 import type { Timers } from '../../services/baseline/find-timers.ts';

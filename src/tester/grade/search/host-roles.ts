@@ -5,7 +5,7 @@ import type { TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { WatchedRun } from '../../../runner/explain/explainer.ts';
 import type { JudgedRow } from '../../../runner/run/judged-row.ts';
 import { listAccesses } from '../../../runner/run/recovery/judge-recovery.ts';
-import { listTargetHosts } from '../../../sim/scenario/scenario.ts';
+import { listTargetHosts } from '../../../scenario/scenario.ts';
 import { findServer } from '../../../sim/trace/event.ts';
 import { listFaultPeriods } from '../../../sim/trace/fault-periods.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';

@@ -3,7 +3,7 @@
 import type { TraceWitness } from '../../../check/trace/witness.ts';
 import type { WatchedRun } from '../../../runner/explain/explainer.ts';
 import { createWording } from '../../../runner/run/create-wording.ts';
-import { listServerHosts, listTargetHosts } from '../../../sim/scenario/scenario.ts';
+import { listServerHosts, listTargetHosts } from '../../../scenario/scenario.ts';
 import { findServer } from '../../../sim/trace/event.ts';
 import type { FaultPeriod } from '../../../sim/trace/fault-periods.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';

@@ -3,7 +3,7 @@
 import { must } from '../../../base/lib/assert.ts';
 import { MAX_SEED } from '../../../base/lib/random.ts';
 import { runInOrder } from '../../../base/os/run-in-order.ts';
-import type { RoundLimits } from '../../../sim/scenario/rounds/limits.ts';
+import type { RoundLimits } from '../../../scenario/rounds/limits.ts';
 import { planNearTrial } from '../../explore/search/near.ts';
 import { shareCrashPoints } from '../../nemesis/tried-points.ts';
 import type { Timers } from '../../services/baseline/find-timers.ts';

@@ -3,9 +3,9 @@
 import type { Coverage } from '../../../runner/run/recovery/coverage.ts';
 import { addCoverage } from '../../../runner/run/recovery/coverage.ts';
 import type { AcceptedKeys } from '../../../runner/search/accepted/accepted-keys.ts';
-import { isUnchecked } from '../../../sim/scenario/promises.ts';
-import type { CrashPoint, RareWork } from '../../../sim/scenario/rounds/scripts.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { isUnchecked } from '../../../scenario/promises.ts';
+import type { CrashPoint, RareWork } from '../../../scenario/rounds/scripts.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 import { NEW_LEADERS } from '../../nemesis/catalogue.ts';
 import type { RoundChoice } from '../../nemesis/plan/expand.ts';
 import { isBudgetSpent, isTried, mergeCrashPoints, needsOtherLoad } from '../../nemesis/tried-points.ts';

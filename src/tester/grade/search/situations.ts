@@ -1,10 +1,10 @@
 /** The rows of a store's table: the generators that have a title, the actions, and the scenario's own rounds. */
 
 import { must } from '../../../base/lib/assert.ts';
-import { JOIN, LEAVE } from '../../../sim/scenario/actions.ts';
-import type { RowRun } from '../../../sim/scenario/rounds/scripts.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { SwarmRandom } from '../../../sim/scenario/swarm/swarm-random.ts';
+import { JOIN, LEAVE } from '../../../scenario/actions.ts';
+import { SwarmRandom } from '../../../scenario/faults/draw/swarm-random.ts';
+import type { RowRun } from '../../../scenario/rounds/scripts.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 import { type CatalogueEntry, chooseRestart, listCatalogue } from '../../nemesis/catalogue.ts';
 import { listTargets, type Plan } from '../../nemesis/generator.ts';
 import { allows, isDestructive, takesMajority } from '../../nemesis/nemesis.ts';

@@ -19,9 +19,9 @@
 import { assert } from '../../../base/lib/assert.ts';
 import { formatCount } from '../../../base/lib/words.ts';
 import type { Coverage } from '../../../runner/run/recovery/coverage.ts';
-import { RECOVERY_CHECKERS } from '../../../sim/scenario/expectation.ts';
-import type { CrashPoint } from '../../../sim/scenario/rounds/scripts.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import { RECOVERY_CHECKERS } from '../../../scenario/expectation.ts';
+import type { CrashPoint } from '../../../scenario/rounds/scripts.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 import { BUSY } from '../../nemesis/catalogue.ts';
 import { isMissed } from '../../nemesis/tried-points.ts';
 import { type Column, findColumn, findPromise, getReadChecker } from './checks.ts';

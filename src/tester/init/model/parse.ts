@@ -1,7 +1,7 @@
 import { isNode, isPair, visit } from 'yaml';
 import type { InputBudget } from '../../../base/lib/limits.ts';
 import { badInput } from '../../../base/os/user-error.ts';
-import { parseYaml, toValue } from '../../../sim/scenario/file/parse-yaml.ts';
+import { parseYaml, toValue } from '../../../scenario/yaml/parse-yaml.ts';
 import { interpolate } from '../../services/load/interpolate.ts';
 import type { Folder } from '../folder.ts';
 import { isIgnored } from '../ignored-files.ts';

@@ -1,5 +1,5 @@
 import { withinLimits } from '../../../base/os/user-error.ts';
-import { parseYaml, toValue } from '../../../sim/scenario/file/parse-yaml.ts';
+import { parseYaml, toValue } from '../../../scenario/yaml/parse-yaml.ts';
 import type { Folder } from '../folder.ts';
 import { toFields, toList, toText } from '../model/fields.ts';
 import { joinWords } from '../shell-line.ts';

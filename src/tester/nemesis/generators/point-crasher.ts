@@ -2,7 +2,7 @@
 
 import { must } from '../../../base/lib/assert.ts';
 import { hashText } from '../../../base/lib/hash.ts';
-import type { CrashPoint, Round } from '../../../sim/scenario/rounds/scripts.ts';
+import type { CrashPoint, Round } from '../../../scenario/rounds/scripts.ts';
 import type { CrashForm } from '../../../sim/trace/crash-form.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
 import type { Ticks } from '../context.ts';

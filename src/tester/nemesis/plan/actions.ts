@@ -1,12 +1,12 @@
 /** Adds the actions of services to a round. */
 
 import { rotate } from '../../../base/lib/order.ts';
-import { countMinMembers, isStandby, JOIN, LEAVE } from '../../../sim/scenario/actions.ts';
-import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY } from '../../../sim/scenario/expand/expansion.ts';
-import type { FaultEntry } from '../../../sim/scenario/faults/entry-types.ts';
-import type { ScenarioFile } from '../../../sim/scenario/file/scenario-fields.ts';
-import type { RoundLimits } from '../../../sim/scenario/rounds/limits.ts';
-import type { SwarmRandom } from '../../../sim/scenario/swarm/swarm-random.ts';
+import { countMinMembers, isStandby, JOIN, LEAVE } from '../../../scenario/actions.ts';
+import type { SwarmRandom } from '../../../scenario/faults/draw/swarm-random.ts';
+import type { FaultEntry } from '../../../scenario/faults/entry-types.ts';
+import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY } from '../../../scenario/faults/expansion/expansion.ts';
+import type { ScenarioFile } from '../../../scenario/file/scenario-fields.ts';
+import type { RoundLimits } from '../../../scenario/rounds/limits.ts';
 import { planServiceHosts } from './cluster.ts';
 import { ENTRIES_PER_ROUND } from './forms.ts';
 

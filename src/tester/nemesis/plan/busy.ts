@@ -2,11 +2,11 @@
 
 import { must } from '../../../base/lib/assert.ts';
 import type { Ratio } from '../../../base/lib/ratio.ts';
-import type { ScenarioFile } from '../../../sim/scenario/file/scenario-fields.ts';
-import type { BusyLimits, RoundCluster } from '../../../sim/scenario/rounds/limits.ts';
-import type { Round } from '../../../sim/scenario/rounds/scripts.ts';
-import type { DrawnEntry } from '../../../sim/scenario/swarm/fault-generator.ts';
-import type { SwarmRandom } from '../../../sim/scenario/swarm/swarm-random.ts';
+import type { DrawnEntry } from '../../../scenario/faults/draw/fault-generator.ts';
+import type { SwarmRandom } from '../../../scenario/faults/draw/swarm-random.ts';
+import type { ScenarioFile } from '../../../scenario/file/scenario-fields.ts';
+import type { BusyLimits, RoundCluster } from '../../../scenario/rounds/limits.ts';
+import type { Round } from '../../../scenario/rounds/scripts.ts';
 import { fixLatency } from './forms.ts';
 
 /**

@@ -3,17 +3,17 @@
 import { must } from '../../../base/lib/assert.ts';
 import { majorityOf } from '../../../base/lib/numbers.ts';
 import { getLargerQuorum } from '../../../base/model/quorums.ts';
-import { listActions, listMembers } from '../../../sim/scenario/actions.ts';
-import { listHosts } from '../../../sim/scenario/expand/choose-hosts.ts';
-import { DEFAULT_REPLICAS } from '../../../sim/scenario/file/cluster-fields.ts';
-import { findRefusal } from '../../../sim/scenario/file/fault-refusals.ts';
-import type { ScenarioFile } from '../../../sim/scenario/file/scenario-fields.ts';
-import type { SwarmRanges } from '../../../sim/scenario/file/swarm-fields.ts';
-import { MIN_FAILOVER_TICKS } from '../../../sim/scenario/rounds/failover.ts';
-import type { RoundCluster } from '../../../sim/scenario/rounds/limits.ts';
-import type { HostPlan } from '../../../sim/scenario/scenario.ts';
-import type { SwarmKind } from '../../../sim/scenario/swarm/kinds.ts';
-import { SwarmRandom } from '../../../sim/scenario/swarm/swarm-random.ts';
+import { listActions, listMembers } from '../../../scenario/actions.ts';
+import { findRefusal } from '../../../scenario/check/fault-refusals.ts';
+import { SwarmRandom } from '../../../scenario/faults/draw/swarm-random.ts';
+import { listHosts } from '../../../scenario/faults/expansion/choose-hosts.ts';
+import type { SwarmKind } from '../../../scenario/faults/swarm-kinds.ts';
+import { DEFAULT_REPLICAS } from '../../../scenario/file/cluster-fields.ts';
+import type { ScenarioFile } from '../../../scenario/file/scenario-fields.ts';
+import type { SwarmRanges } from '../../../scenario/file/swarm-fields.ts';
+import { MIN_FAILOVER_TICKS } from '../../../scenario/rounds/failover.ts';
+import type { RoundCluster } from '../../../scenario/rounds/limits.ts';
+import type { HostPlan } from '../../../scenario/scenario.ts';
 import { drawEntries, numberEntries } from './forms.ts';
 
 /** None of these destroys durable data or moves a clock. */

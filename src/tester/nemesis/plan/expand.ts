@@ -4,23 +4,23 @@
  */
 
 import { must } from '../../../base/lib/assert.ts';
-import type { Baseline } from '../../../sim/scenario/baseline.ts';
-import { expandEntries } from '../../../sim/scenario/expand/acts.ts';
-import { CONVERGE_TICKS } from '../../../sim/scenario/expand/schedule.ts';
-import { planWorkload } from '../../../sim/scenario/expand/workload.ts';
-import type { FaultEntry } from '../../../sim/scenario/faults/entry-types.ts';
-import { SHORTEST_LATENCY } from '../../../sim/scenario/faults/links/latency-shape.ts';
-import type { ScenarioFile } from '../../../sim/scenario/file/scenario-fields.ts';
+import type { Baseline } from '../../../scenario/baseline.ts';
+import { expandEntries } from '../../../scenario/expand/acts.ts';
+import { CONVERGE_TICKS } from '../../../scenario/expand/schedule.ts';
+import { planWorkload } from '../../../scenario/expand/workload.ts';
+import { SwarmRandom } from '../../../scenario/faults/draw/swarm-random.ts';
+import type { FaultEntry } from '../../../scenario/faults/entry-types.ts';
+import type { SwarmKind } from '../../../scenario/faults/swarm-kinds.ts';
+import type { ScenarioFile } from '../../../scenario/file/scenario-fields.ts';
 import {
   DEFAULT_RECOVERY_TICKS,
   describeFailover,
   MAX_FAILOVER_TICKS,
   MIN_FAILOVER_TICKS,
-} from '../../../sim/scenario/rounds/failover.ts';
-import type { RoundLimits } from '../../../sim/scenario/rounds/limits.ts';
-import type { RowRun } from '../../../sim/scenario/rounds/scripts.ts';
-import type { SwarmKind } from '../../../sim/scenario/swarm/kinds.ts';
-import { SwarmRandom } from '../../../sim/scenario/swarm/swarm-random.ts';
+} from '../../../scenario/rounds/failover.ts';
+import type { RoundLimits } from '../../../scenario/rounds/limits.ts';
+import type { RowRun } from '../../../scenario/rounds/scripts.ts';
+import { SHORTEST_LATENCY } from '../../../sim/acts/latency-shape.ts';
 import { allowsProbes } from '../client.ts';
 import { needsScripts } from '../start-scripts.ts';
 import { planBusyLimits } from './busy.ts';
@@ -29,7 +29,7 @@ import { planLoad } from './load.ts';
 import { Schedule } from './schedule.ts';
 import { mixRounds, selectRow } from './select.ts';
 
-declare module '../../../sim/scenario/file/scenario-fields.ts' {
+declare module '../../../scenario/file/scenario-fields.ts' {
   interface ExtensionSections {
     /** Set for a file with `swarm.rounds`. */
     readonly expandRounds?: (file: ScenarioFile, seed: number, baseline: Baseline) => ScenarioFile;

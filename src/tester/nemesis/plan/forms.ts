@@ -1,15 +1,15 @@
 /** Turns a fault whose victims are known into ordinary entries of `faults`. */
 
-import { NUMBERS_PER_ENTRY } from '../../../sim/scenario/expand/expansion.ts';
-import { createPartitionShape } from '../../../sim/scenario/faults/compound/partition-shapes.ts';
-import type { FaultEntry } from '../../../sim/scenario/faults/entry-types.ts';
-import { drawSkewTicks, SKEW_TICKS } from '../../../sim/scenario/faults/hosts/clock.ts';
-import { MAX_LOSS_PERCENT } from '../../../sim/scenario/faults/links/loss.ts';
-import type { RoundCluster } from '../../../sim/scenario/rounds/limits.ts';
-import type { Fault } from '../../../sim/scenario/rounds/scripts.ts';
-import type { DrawnEntry } from '../../../sim/scenario/swarm/fault-generator.ts';
-import { FAULT_GENERATORS, type SwarmKind } from '../../../sim/scenario/swarm/kinds.ts';
-import type { SwarmRandom } from '../../../sim/scenario/swarm/swarm-random.ts';
+import { createPartitionShape } from '../../../scenario/faults/compound/partition-shapes.ts';
+import type { DrawnEntry } from '../../../scenario/faults/draw/fault-generator.ts';
+import type { SwarmRandom } from '../../../scenario/faults/draw/swarm-random.ts';
+import type { FaultEntry } from '../../../scenario/faults/entry-types.ts';
+import { NUMBERS_PER_ENTRY } from '../../../scenario/faults/expansion/expansion.ts';
+import { drawSkewTicks, SKEW_TICKS } from '../../../scenario/faults/hosts/clock.ts';
+import { MAX_LOSS_PERCENT } from '../../../scenario/faults/links/loss.ts';
+import { FAULT_GENERATORS, type SwarmKind } from '../../../scenario/faults/swarm-kinds.ts';
+import type { RoundCluster } from '../../../scenario/rounds/limits.ts';
+import type { Fault } from '../../../scenario/rounds/scripts.ts';
 
 export interface PlacedFault extends Fault, Readonly<Record<'at' | 'until' | 'number', number>> {
   readonly hosts: readonly number[];

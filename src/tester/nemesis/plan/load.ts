@@ -1,9 +1,9 @@
 import * as v from 'valibot';
 import { must } from '../../../base/lib/assert.ts';
-import type { ScenarioFile } from '../../../sim/scenario/file/scenario-fields.ts';
-import { createWorkloadField } from '../../../sim/scenario/file/workload-fields.ts';
-import type { RoundCluster } from '../../../sim/scenario/rounds/limits.ts';
-import { ONCE_SHARE } from '../../../sim/scenario/workload.ts';
+import type { ScenarioFile } from '../../../scenario/file/scenario-fields.ts';
+import { createWorkloadField } from '../../../scenario/file/workload-fields.ts';
+import type { RoundCluster } from '../../../scenario/rounds/limits.ts';
+import { ONCE_SHARE } from '../../../sim/workloads/workload-plan.ts';
 
 type WorkloadSection = NonNullable<ScenarioFile['workload']>;
 

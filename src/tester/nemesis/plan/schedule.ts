@@ -1,12 +1,12 @@
 /** Gives each step its time, and turns those without a script into entries. Lengths are multiples of the failover time. */
 
-import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY } from '../../../sim/scenario/expand/expansion.ts';
-import type { FaultEntry } from '../../../sim/scenario/faults/entry-types.ts';
-import { findRefusal } from '../../../sim/scenario/file/fault-refusals.ts';
-import { RECOVERY_FAILOVERS } from '../../../sim/scenario/rounds/limits.ts';
-import type { Round, Step } from '../../../sim/scenario/rounds/scripts.ts';
-import type { DrawnEntry } from '../../../sim/scenario/swarm/fault-generator.ts';
-import type { SwarmRandom } from '../../../sim/scenario/swarm/swarm-random.ts';
+import { findRefusal } from '../../../scenario/check/fault-refusals.ts';
+import type { DrawnEntry } from '../../../scenario/faults/draw/fault-generator.ts';
+import type { SwarmRandom } from '../../../scenario/faults/draw/swarm-random.ts';
+import type { FaultEntry } from '../../../scenario/faults/entry-types.ts';
+import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY } from '../../../scenario/faults/expansion/expansion.ts';
+import { RECOVERY_FAILOVERS } from '../../../scenario/rounds/limits.ts';
+import type { Round, Step } from '../../../scenario/rounds/scripts.ts';
 import { BRIEF } from '../generator.ts';
 import { drawVictims, needsRest } from '../nemesis.ts';
 import type { DrawnAction, RoundContext, SerialActions } from './actions.ts';

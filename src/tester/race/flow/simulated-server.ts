@@ -3,7 +3,7 @@
 import { findLastError } from '../../../base/lib/error-cause.ts';
 import { badInput } from '../../../base/os/user-error.ts';
 import { dropSnapshots } from '../../../runner/run/snapshots.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 import { formatLogLine } from '../../../sim/trace/process-note.ts';
 import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
 import { fetchInSession, findServer, formatRequest, type Reply } from '../play/fetch.ts';

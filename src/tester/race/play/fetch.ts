@@ -1,7 +1,7 @@
 /** Sends one HTTP request in a session, from the host of a client. */
 
 import { LIMITS } from '../../../base/lib/limits.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
 import { TOO_LONG } from '../../services/node/http/store-routes.ts';
 import type { Header } from '../../services/traffic/exchange.ts';

@@ -3,7 +3,7 @@
 import { formatCount } from '../../../base/lib/words.ts';
 import { hasShortKey } from '../../../runner/search/accepted/failure-key.ts';
 import type { Size } from '../../../runner/shrink/size.ts';
-import type { FindingRecord } from '../../../sim/scenario/finding.ts';
+import type { FindingRecord } from '../../../scenario/finding.ts';
 import type { FaultExploration } from '../../explore/search/search.ts';
 import type { ShrunkFinding } from '../../explore/search/shrink-findings.ts';
 

@@ -4,7 +4,7 @@ import { formatCount } from '../../../base/lib/words.ts';
 import { createFindingTest, createSearchTest, formatJUnitSuites } from '../../../runner/report/junit.ts';
 import { type Paint, PLAIN } from '../../../runner/report/terminal/paint.ts';
 import { formatTable, INDENT_CELL } from '../../../runner/report/terminal/table.ts';
-import type { RaceSchedule } from '../../../sim/scenario/race-schedule.ts';
+import type { RaceSchedule } from '../../../scenario/race-schedule.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
 import type { RaceResult } from '../find-races.ts';
 import { MAX_RESULT_LENGTH, MAX_STATEMENT_LENGTH, type RaceFinding } from '../finding.ts';

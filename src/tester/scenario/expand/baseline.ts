@@ -1,7 +1,7 @@
-import type { Baseline } from '../../../sim/scenario/baseline.ts';
-import { HEAL_ACT_NUMBER } from '../../../sim/scenario/expand/acts.ts';
-import type { ScenarioFile } from '../../../sim/scenario/file/scenario-fields.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { Baseline } from '../../../scenario/baseline.ts';
+import { HEAL_ACT_NUMBER } from '../../../scenario/expand/acts.ts';
+import type { ScenarioFile } from '../../../scenario/file/scenario-fields.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 import { needsFailover } from '../../nemesis/plan/cluster.ts';
 
 /** An operation may take so many times as long as in the baseline. */

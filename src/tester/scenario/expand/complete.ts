@@ -1,12 +1,12 @@
 /** Adds what the tester's fields say to the workload and the scenario that `sim` has planned. */
 
-import type { Baseline } from '../../../sim/scenario/baseline.ts';
-import { RECOVERY_CHECKERS, UNCHECKED } from '../../../sim/scenario/expectation.ts';
-import type { FileExtension } from '../../../sim/scenario/extension.ts';
-import type { ScenarioFile } from '../../../sim/scenario/file/scenario-fields.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { splitRaceField } from '../../../sim/scenario/services.ts';
-import { isAtomicKind, ONCE_SHARE, type WorkloadPlan } from '../../../sim/scenario/workload.ts';
+import type { Baseline } from '../../../scenario/baseline.ts';
+import { RECOVERY_CHECKERS, UNCHECKED } from '../../../scenario/expectation.ts';
+import type { FileExtension } from '../../../scenario/extension.ts';
+import type { ScenarioFile } from '../../../scenario/file/scenario-fields.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
+import { splitRaceField } from '../../../scenario/services.ts';
+import { isAtomicKind, ONCE_SHARE, type WorkloadPlan } from '../../../sim/workloads/workload-plan.ts';
 import { lengthenTimeout, withBaseline } from './baseline.ts';
 import { planStartup } from './services.ts';
 import { listTargets } from './workload-hosts.ts';

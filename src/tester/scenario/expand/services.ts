@@ -1,15 +1,15 @@
 /** Expands a scenario file's `services` and `clients` into hosts. */
 import { mapTexts } from '../../../base/lib/json.ts';
-import type { ScenarioFile } from '../../../sim/scenario/file/scenario-fields.ts';
-import { fillIndex } from '../../../sim/scenario/placeholder-syntax.ts';
-import type { HostPlan } from '../../../sim/scenario/scenario.ts';
+import type { ScenarioFile } from '../../../scenario/file/scenario-fields.ts';
+import { fillIndex } from '../../../scenario/placeholder-syntax.ts';
+import type { HostPlan } from '../../../scenario/scenario.ts';
 import {
   isDatabase,
   isStandIn,
   type ProcessPlan,
   SERVER_PORTS,
   type StartupPlan,
-} from '../../../sim/scenario/services.ts';
+} from '../../../scenario/services.ts';
 import { CLIENT_START_TICK, type ServicesFile } from '../file/service-fields.ts';
 import { countWorkloadHosts, planWorkloadHost } from './workload-hosts.ts';
 

@@ -1,14 +1,14 @@
 /** The schema of a service's `actions` and `state`. Its output is valid input. */
 
 import * as v from 'valibot';
-import { actionName, boolean, integer, text, trueFlag } from '../../../sim/scenario/file/scalars.ts';
+import { actionName, boolean, integer, text, trueFlag } from '../../../scenario/fields/scalars.ts';
 import {
   choice,
   objectOf,
   optional,
   recordOf,
   valueOrObject,
-} from '../../../sim/scenario/file/schema-builders.ts';
+} from '../../../scenario/fields/schema-builders.ts';
 
 const command = text(1, 10_000);
 const steps = objectOf({

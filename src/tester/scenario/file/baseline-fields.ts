@@ -1,13 +1,13 @@
 /** The schema of `baseline`, and which scenarios have one. */
 
-import { boolean, integer, text } from '../../../sim/scenario/file/scalars.ts';
+import { boolean, integer, text } from '../../../scenario/fields/scalars.ts';
 import {
   listOf,
   objectOf,
   optional,
   required,
   valueOrObject,
-} from '../../../sim/scenario/file/schema-builders.ts';
+} from '../../../scenario/fields/schema-builders.ts';
 import { framingFields, lineFields } from './transport-fields.ts';
 
 const hostCount = integer(0, 100_000);

@@ -2,11 +2,11 @@
 
 import { LIMITS } from '../../../base/lib/limits.ts';
 import { joinWithAnd } from '../../../base/lib/words.ts';
-import type { ScenarioFile } from '../../../sim/scenario/file/scenario-fields.ts';
-import type { SwarmRanges } from '../../../sim/scenario/file/swarm-fields.ts';
-import type { ReportError } from '../../../sim/scenario/file/with-check.ts';
-import { listApis } from '../../../sim/scenario/store-api.ts';
-import { findAtomicWorkload, isAtomicKind, listWrites } from '../../../sim/scenario/workload.ts';
+import type { ReportError } from '../../../scenario/fields/with-check.ts';
+import type { ScenarioFile } from '../../../scenario/file/scenario-fields.ts';
+import type { SwarmRanges } from '../../../scenario/file/swarm-fields.ts';
+import { listApis } from '../../../scenario/store-api.ts';
+import { findAtomicWorkload, isAtomicKind, listWrites } from '../../../sim/workloads/workload-plan.ts';
 import { describeCluster, listRoundKinds } from '../../nemesis/plan/cluster.ts';
 import { testsCluster } from '../expand/baseline.ts';
 import { planStartup } from '../expand/services.ts';

@@ -2,10 +2,10 @@
 
 import { findSimilarName } from '../../../base/lib/similar-name.ts';
 import { joinWithOr } from '../../../base/lib/words.ts';
-import type { Path } from '../../../sim/scenario/file/positions.ts';
-import type { ScenarioFile } from '../../../sim/scenario/file/scenario-fields.ts';
-import type { ReportError } from '../../../sim/scenario/file/with-check.ts';
-import { listAwaited, nameServiceHosts, type ProcessPlan } from '../../../sim/scenario/services.ts';
+import type { Path } from '../../../scenario/fields/positions.ts';
+import type { ReportError } from '../../../scenario/fields/with-check.ts';
+import type { ScenarioFile } from '../../../scenario/file/scenario-fields.ts';
+import { listAwaited, nameServiceHosts, type ProcessPlan } from '../../../scenario/services.ts';
 import { hasStartup, planServices } from '../expand/services.ts';
 import { listTargets, speaksHttp } from '../expand/workload-hosts.ts';
 import { checkRoutes } from './route-fields.ts';

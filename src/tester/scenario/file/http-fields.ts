@@ -1,5 +1,5 @@
 import type { Json } from '../../../base/lib/json.ts';
-import { integer, matching, oneOf } from '../../../sim/scenario/file/scalars.ts';
+import { integer, matching, oneOf } from '../../../scenario/fields/scalars.ts';
 import {
   isMap,
   objectOf,
@@ -7,10 +7,10 @@ import {
   optionalWithUsualDefault,
   required,
   scalar,
-} from '../../../sim/scenario/file/schema-builders.ts';
-import { type ReportError, withCheck } from '../../../sim/scenario/file/with-check.ts';
-import type { HttpRoute } from '../../../sim/scenario/http-api.ts';
-import type { Routes } from '../../../sim/scenario/store-api.ts';
+} from '../../../scenario/fields/schema-builders.ts';
+import { type ReportError, withCheck } from '../../../scenario/fields/with-check.ts';
+import type { HttpRoute } from '../../../scenario/http-api.ts';
+import type { Routes } from '../../../scenario/store-api.ts';
 import {
   checkRequestPlaceholders,
   headerFields,

@@ -1,5 +1,5 @@
 /** The field `race`. */
-import { boolean, duration, integer, oneOf, text, tick } from '../../../sim/scenario/file/scalars.ts';
+import { boolean, duration, integer, oneOf, text, tick } from '../../../scenario/fields/scalars.ts';
 import {
   choice,
   isMap,
@@ -7,7 +7,7 @@ import {
   objectOf,
   optional,
   required,
-} from '../../../sim/scenario/file/schema-builders.ts';
+} from '../../../scenario/fields/schema-builders.ts';
 
 const position = integer(0, 1_000_000);
 const host = integer(1, 1_000_000);

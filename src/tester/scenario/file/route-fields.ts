@@ -4,8 +4,8 @@ import * as v from 'valibot';
 import type { Json } from '../../../base/lib/json.ts';
 import { mapTexts } from '../../../base/lib/json.ts';
 import { joinWithAnd, joinWithOr } from '../../../base/lib/words.ts';
-import { matching, oneOf, text } from '../../../sim/scenario/file/scalars.ts';
-import type { Schema } from '../../../sim/scenario/file/schema-builders.ts';
+import { matching, oneOf, text } from '../../../scenario/fields/scalars.ts';
+import type { Schema } from '../../../scenario/fields/schema-builders.ts';
 import {
   choice,
   isMap,
@@ -15,15 +15,15 @@ import {
   recordOf,
   required,
   scalar,
-} from '../../../sim/scenario/file/schema-builders.ts';
-import type { ReportError } from '../../../sim/scenario/file/with-check.ts';
-import { withCheck } from '../../../sim/scenario/file/with-check.ts';
-import { removePlaceholders } from '../../../sim/scenario/placeholders.ts';
-import type { Routes } from '../../../sim/scenario/store-api.ts';
-import { canMissKey, GRPC_STATUSES, listApis, ROUTE_NAMES } from '../../../sim/scenario/store-api.ts';
-import type { WorkloadKind } from '../../../sim/scenario/workload.ts';
-import { isAtomicKind, listWrites } from '../../../sim/scenario/workload.ts';
-import { KEY_WORKLOADS } from '../../../sim/scenario/workloads/single-keys.ts';
+} from '../../../scenario/fields/schema-builders.ts';
+import type { ReportError } from '../../../scenario/fields/with-check.ts';
+import { withCheck } from '../../../scenario/fields/with-check.ts';
+import { removePlaceholders } from '../../../scenario/placeholders.ts';
+import type { Routes } from '../../../scenario/store-api.ts';
+import { canMissKey, GRPC_STATUSES, listApis, ROUTE_NAMES } from '../../../scenario/store-api.ts';
+import { KEY_WORKLOADS } from '../../../sim/workloads/single-keys.ts';
+import type { WorkloadKind } from '../../../sim/workloads/workload-plan.ts';
+import { isAtomicKind, listWrites } from '../../../sim/workloads/workload-plan.ts';
 
 export const ROUTE_HELP = {
   read: 'reads {key}',

@@ -1,8 +1,7 @@
 /** The schemas of a scenario file's `services` and `clients` sections: programs that run on simulated hosts. */
 
 import * as v from 'valibot';
-import { envField, pathOrCommand, variableValue } from '../../../sim/scenario/file/program-fields.ts';
-import { boolean, integer, matching, oneOf, text, tick } from '../../../sim/scenario/file/scalars.ts';
+import { boolean, integer, matching, oneOf, text, tick } from '../../../scenario/fields/scalars.ts';
 import {
   choice,
   isMap,
@@ -12,15 +11,16 @@ import {
   optionalWithUsualDefault,
   recordOf,
   required,
-} from '../../../sim/scenario/file/schema-builders.ts';
-import type { HttpApi } from '../../../sim/scenario/http-api.ts';
+} from '../../../scenario/fields/schema-builders.ts';
+import { envField, pathOrCommand, variableValue } from '../../../scenario/file/program-fields.ts';
+import type { HttpApi } from '../../../scenario/http-api.ts';
 import {
   type DatabaseName,
   nameServiceHosts,
   type ProcessPlan,
   SERVER_PORTS,
-} from '../../../sim/scenario/services.ts';
-import type { CommandApi, GrpcApi, TcpApi } from '../../../sim/scenario/store-api.ts';
+} from '../../../scenario/services.ts';
+import type { CommandApi, GrpcApi, TcpApi } from '../../../scenario/store-api.ts';
 import { actionFields } from './action-fields.ts';
 import { httpField } from './http-fields.ts';
 import { commandField, grpcField, tcpField } from './transport-fields.ts';

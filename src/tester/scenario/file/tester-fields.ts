@@ -1,15 +1,15 @@
 /** The fields that the tester adds to the schema of scenario files. */
 
-import type { FieldValues } from '../../../sim/scenario/file/field-kit.ts';
-import { oneOf, text } from '../../../sim/scenario/file/scalars.ts';
-import type { ExtensionFields } from '../../../sim/scenario/file/scenario-fields.ts';
-import { listOf, optional } from '../../../sim/scenario/file/schema-builders.ts';
+import type { FieldValues } from '../../../scenario/fields/field-kit.ts';
+import { oneOf, text } from '../../../scenario/fields/scalars.ts';
+import { listOf, optional } from '../../../scenario/fields/schema-builders.ts';
+import type { ExtensionFields } from '../../../scenario/file/scenario-fields.ts';
 import { baselineField } from './baseline-fields.ts';
 import { raceField } from './race-fields.ts';
 import { responsesField } from './route-fields.ts';
 import { clientsField, servicesField, serviceWorkloadFields } from './service-fields.ts';
 
-declare module '../../../sim/scenario/file/scenario-fields.ts' {
+declare module '../../../scenario/file/scenario-fields.ts' {
   interface ExtensionSections
     extends FieldValues<typeof hostSections & typeof raceSections & typeof clusterSections> {
     readonly workload?: FieldValues<typeof serviceWorkloadFields>;

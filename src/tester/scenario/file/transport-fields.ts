@@ -2,8 +2,8 @@
 
 import * as v from 'valibot';
 import type { Json } from '../../../base/lib/json.ts';
-import { boolean, integer, matching, oneOf, text } from '../../../sim/scenario/file/scalars.ts';
-import type { FieldSchemas, Schema } from '../../../sim/scenario/file/schema-builders.ts';
+import { boolean, integer, matching, oneOf, text } from '../../../scenario/fields/scalars.ts';
+import type { FieldSchemas, Schema } from '../../../scenario/fields/schema-builders.ts';
 import {
   choice,
   isMap,
@@ -11,10 +11,10 @@ import {
   optional,
   required,
   scalar,
-} from '../../../sim/scenario/file/schema-builders.ts';
-import { withCheck } from '../../../sim/scenario/file/with-check.ts';
-import type { GrpcRoute, ResponseRules, Routes, TextRoute } from '../../../sim/scenario/store-api.ts';
-import { GRPC_STATUSES } from '../../../sim/scenario/store-api.ts';
+} from '../../../scenario/fields/schema-builders.ts';
+import { withCheck } from '../../../scenario/fields/with-check.ts';
+import type { GrpcRoute, ResponseRules, Routes, TextRoute } from '../../../scenario/store-api.ts';
+import { GRPC_STATUSES } from '../../../scenario/store-api.ts';
 import {
   alternatives,
   checkRequestPlaceholders,

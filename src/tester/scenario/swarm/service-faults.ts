@@ -1,10 +1,10 @@
 /** The faults of a swarm of services: few in a run, so that each matters, and of any length. */
 
-import { SWARM_HEAL_TICK } from '../../../sim/scenario/expand/schedule.ts';
-import type { StartupPlan } from '../../../sim/scenario/services.ts';
-import { DEFAULT_SWARM_KINDS, SERVICE_KINDS, type SwarmKind } from '../../../sim/scenario/swarm/kinds.ts';
-import type { SwarmRandom } from '../../../sim/scenario/swarm/swarm-random.ts';
-import type { PlannedFault } from '../../../sim/scenario/swarm.ts';
+import { SWARM_HEAL_TICK } from '../../../scenario/expand/schedule.ts';
+import type { SwarmRandom } from '../../../scenario/faults/draw/swarm-random.ts';
+import { DEFAULT_SWARM_KINDS, SERVICE_KINDS, type SwarmKind } from '../../../scenario/faults/swarm-kinds.ts';
+import type { StartupPlan } from '../../../scenario/services.ts';
+import type { PlannedFault } from '../../../scenario/swarm.ts';
 
 /** These would take a client's results with them, or need its disk. */
 export const SPARES_CLIENTS: readonly SwarmKind[] = [

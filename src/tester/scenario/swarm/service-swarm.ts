@@ -1,14 +1,14 @@
 /** Draws the faults of a swarm of services that has no rounds. */
 
-import { listHosts } from '../../../sim/scenario/expand/choose-hosts.ts';
-import { getSwarmHealTick } from '../../../sim/scenario/expand/schedule.ts';
-import type { FaultEntry } from '../../../sim/scenario/faults/entry-types.ts';
-import type { ScenarioFile } from '../../../sim/scenario/file/scenario-fields.ts';
-import type { SwarmRanges } from '../../../sim/scenario/file/swarm-fields.ts';
-import type { SwarmTargets } from '../../../sim/scenario/swarm/fault-generator.ts';
-import type { SwarmKind } from '../../../sim/scenario/swarm/kinds.ts';
-import type { SwarmRandom } from '../../../sim/scenario/swarm/swarm-random.ts';
-import { drawFault } from '../../../sim/scenario/swarm.ts';
+import { getSwarmHealTick } from '../../../scenario/expand/schedule.ts';
+import type { SwarmTargets } from '../../../scenario/faults/draw/fault-generator.ts';
+import type { SwarmRandom } from '../../../scenario/faults/draw/swarm-random.ts';
+import type { FaultEntry } from '../../../scenario/faults/entry-types.ts';
+import { listHosts } from '../../../scenario/faults/expansion/choose-hosts.ts';
+import type { SwarmKind } from '../../../scenario/faults/swarm-kinds.ts';
+import type { ScenarioFile } from '../../../scenario/file/scenario-fields.ts';
+import type { SwarmRanges } from '../../../scenario/file/swarm-fields.ts';
+import { drawFault } from '../../../scenario/swarm.ts';
 import { planServices, planStartup } from '../expand/services.ts';
 import { planServiceFaults, SPARES_CLIENTS } from './service-faults.ts';
 

@@ -1,7 +1,7 @@
 import type { Explainer } from '../../../runner/explain/explainer.ts';
 import { endsSetUp } from '../../../runner/explain/steps/describe-fault.ts';
 import { describeProcess } from '../../../runner/run/failure-identity.ts';
-import { hasSharedSetUp, listTargetHosts } from '../../../sim/scenario/scenario.ts';
+import { hasSharedSetUp, listTargetHosts } from '../../../scenario/scenario.ts';
 import type { TraceEvent } from '../../../sim/trace/event.ts';
 import { readFaultChange } from '../../../sim/trace/fault-periods.ts';
 import { findKindOfLoss } from './kind-of-loss.ts';

@@ -1,6 +1,6 @@
 import type { TraceWitness } from '../../../check/trace/witness.ts';
 import type { WatchedRun } from '../../../runner/explain/explainer.ts';
-import { listTargetHosts } from '../../../sim/scenario/scenario.ts';
+import { listTargetHosts } from '../../../scenario/scenario.ts';
 import { listFaultPeriods } from '../../../sim/trace/fault-periods.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import type { Sighting } from './trail/sighting.ts';

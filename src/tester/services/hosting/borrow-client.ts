@@ -1,8 +1,8 @@
 import { runScript, type Script } from '../../../base/lib/script.ts';
+import type { Act } from '../../../sim/acts/act.ts';
 import { Clients } from '../../../sim/clients/clients.ts';
 import type { RequestQueue } from '../../../sim/clients/request-queue.ts';
-import type { Act } from '../../../sim/scenario/act.ts';
-import type { WorkloadPlan } from '../../../sim/scenario/workload.ts';
+import type { WorkloadPlan } from '../../../sim/workloads/workload-plan.ts';
 
 /** Has an idle client of the load send a request, preferably one that usually goes to this host. Without any, nothing is sent. */
 export function borrowClient(

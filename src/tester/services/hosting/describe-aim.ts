@@ -1,5 +1,5 @@
 import { cut } from '../../../base/lib/readable-text.ts';
-import type { Aim, AimedFault, Effect, Position } from '../../../sim/scenario/faults/aimed/aimed-fault.ts';
+import type { Aim, AimedFault, Effect, Position } from '../../../sim/acts/aimed-fault.ts';
 
 type NameHost = (host: number) => string;
 type Place = Omit<Aim, 'nth'>;

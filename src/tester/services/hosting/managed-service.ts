@@ -1,7 +1,7 @@
 import { findCause } from '../../../base/lib/error-cause.ts';
 import type { Tick } from '../../../base/lib/numbers.ts';
-import type { SignalName } from '../../../sim/scenario/faults/hosts/host-controls.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
+import type { SignalName } from '../../../sim/acts/host-controls.ts';
 import { sanitizeOutput } from '../../../sim/trace/format/name.ts';
 import type { CommonNote } from '../../../sim/trace/kinds.ts';
 import { formatLogLine, SKIPPED_SET_UP } from '../../../sim/trace/process-note.ts';

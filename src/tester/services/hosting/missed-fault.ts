@@ -1,4 +1,4 @@
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 import type { CommonNote } from '../../../sim/trace/kinds.ts';
 
 /**

@@ -1,10 +1,10 @@
 import type { Tick } from '../../../base/lib/numbers.ts';
 import { Dice } from '../../../base/lib/random.ts';
+import { HostNames } from '../../../scenario/addresses.ts';
+import { fillPlaceholders } from '../../../scenario/placeholders.ts';
+import { hasSharedSetUp, listPossibleTargets, type Scenario } from '../../../scenario/scenario.ts';
+import { runsApplication } from '../../../scenario/services.ts';
 import type { RequestQueue } from '../../../sim/clients/request-queue.ts';
-import { HostNames } from '../../../sim/scenario/addresses.ts';
-import { fillPlaceholders } from '../../../sim/scenario/placeholders.ts';
-import { hasSharedSetUp, listPossibleTargets, type Scenario } from '../../../sim/scenario/scenario.ts';
-import { runsApplication } from '../../../sim/scenario/services.ts';
 import type { Recorder } from '../../../sim/trace/recorder.ts';
 import type { SocketObserver } from '../../../sim/trace/socket-event.ts';
 import type { Recovery } from '../../../sim/world/disk/disk-content.ts';

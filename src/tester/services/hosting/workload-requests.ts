@@ -5,6 +5,16 @@ import type { Key } from '../../../base/model/ids.ts';
 import { requestId } from '../../../base/model/ids.ts';
 import type { Operation } from '../../../base/model/operation.ts';
 import { writtenValue } from '../../../base/model/operation.ts';
+import type { LearnedResponses } from '../../../scenario/baseline.ts';
+import {
+  hasAdapter,
+  hasOwnClient,
+  isSentAsPut,
+  listPossibleTargets,
+  type Scenario,
+} from '../../../scenario/scenario.ts';
+import { isWorkloadHost, nameServiceHosts } from '../../../scenario/services.ts';
+import type { Act } from '../../../sim/acts/act.ts';
 import type { AtomicClientsWorld, CallEvent } from '../../../sim/clients/atomic-clients.ts';
 import type { ClientOperation } from '../../../sim/clients/clients-world.ts';
 import type { Route } from '../../../sim/clients/cluster-client.ts';
@@ -14,22 +24,12 @@ import { Members } from '../../../sim/clients/members.ts';
 import { RequestQueue } from '../../../sim/clients/request-queue.ts';
 import type { ServingNode } from '../../../sim/clients/serving-node.ts';
 import type { WatchRequest } from '../../../sim/clients/watchers.ts';
-import type { Act } from '../../../sim/scenario/act.ts';
-import type { LearnedResponses } from '../../../sim/scenario/baseline.ts';
-import {
-  hasAdapter,
-  hasOwnClient,
-  isSentAsPut,
-  listPossibleTargets,
-  type Scenario,
-} from '../../../sim/scenario/scenario.ts';
-import { isWorkloadHost, nameServiceHosts } from '../../../sim/scenario/services.ts';
-import type { WorkloadPlan } from '../../../sim/scenario/workload.ts';
-import { DELETED_KEY } from '../../../sim/scenario/workload.ts';
-import type { AdapterFunction } from '../../../sim/scenario/workloads/adapter-function.ts';
-import type { CallOutcome } from '../../../sim/scenario/workloads/workload.ts';
 import type { Served } from '../../../sim/trace/event.ts';
 import type { Recorder } from '../../../sim/trace/recorder.ts';
+import type { AdapterFunction } from '../../../sim/workloads/adapter-function.ts';
+import type { CallOutcome } from '../../../sim/workloads/workload.ts';
+import type { WorkloadPlan } from '../../../sim/workloads/workload-plan.ts';
+import { DELETED_KEY } from '../../../sim/workloads/workload-plan.ts';
 import type { Host } from '../../../sim/world/host.ts';
 import { firstNodeId } from '../../../sim/world/node-ids.ts';
 import type { World } from '../../../sim/world/world.ts';

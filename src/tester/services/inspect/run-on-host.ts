@@ -3,9 +3,9 @@ import { LIMITS } from '../../../base/lib/limits.ts';
 import { quote } from '../../../base/os/quote.ts';
 import { badUsage } from '../../../base/os/user-error.ts';
 import type { Stop } from '../../../runner/explain/steps/line.ts';
-import { listHostNames } from '../../../sim/scenario/host-names.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { isTraced } from '../../../sim/scenario/services.ts';
+import { listHostNames } from '../../../scenario/host-names.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
+import { isTraced } from '../../../scenario/services.ts';
 import { isRunning } from '../../../sim/world/host.ts';
 import { type StoppedRun, visitStop } from './stopped-run.ts';
 

@@ -4,7 +4,7 @@ import { makeFolder } from '../../../base/os/make-folder.ts';
 import { explainFailedWrite } from '../../../base/os/system-error.ts';
 import { badInput, badUsage } from '../../../base/os/user-error.ts';
 import type { Stop } from '../../../runner/explain/steps/line.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 import { parseEntries } from '../kernel/disk/disk-log.ts';
 import type { CoreFile } from '../kernel/program.ts';
 import { visitStop } from './stopped-run.ts';

@@ -1,5 +1,5 @@
 import type { Dice } from '../../../base/lib/random.ts';
-import type { Preempt } from '../../../sim/scenario/faults/hosts/host-controls.ts';
+import type { Preempt } from '../../../sim/acts/host-controls.ts';
 import type { DelayNote } from '../../../sim/trace/kinds.ts';
 
 const CALLS_PER_SPIKE = 4;

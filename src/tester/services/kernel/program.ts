@@ -1,8 +1,8 @@
+import type { Answer, ClientRequest } from '../../../scenario/protocol.ts';
+import type { SignalName } from '../../../sim/acts/host-controls.ts';
 import type { Route } from '../../../sim/clients/cluster-client.ts';
-import type { SignalName } from '../../../sim/scenario/faults/hosts/host-controls.ts';
-import type { Answer, ClientRequest } from '../../../sim/scenario/protocol.ts';
-import type { AdapterFunction } from '../../../sim/scenario/workloads/adapter-function.ts';
 import type { RefusedCall } from '../../../sim/trace/refused-call.ts';
+import type { AdapterFunction } from '../../../sim/workloads/adapter-function.ts';
 import type { ResponseKnowledge } from '../responses/response-case.ts';
 import type { StoreExchange } from '../responses/response-kind.ts';
 

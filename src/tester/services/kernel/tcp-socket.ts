@@ -1,6 +1,6 @@
 import { must } from '../../../base/lib/assert.ts';
 import { Queue } from '../../../base/lib/queue.ts';
-import { LOOPBACK_ADDRESS } from '../../../sim/scenario/addresses.ts';
+import { LOOPBACK_ADDRESS } from '../../../scenario/addresses.ts';
 import type { ConnectionEvent } from '../../../sim/trace/socket-event.ts';
 import type { Connection, ConnectionError, KeepAlive } from './connection.ts';
 import type { Machine } from './machine.ts';

@@ -1,5 +1,5 @@
 import { unreachable } from '../../../base/lib/assert.ts';
-import type { ClockFault } from '../../../sim/scenario/faults/hosts/host-controls.ts';
+import type { ClockFault } from '../../../sim/acts/host-controls.ts';
 
 /**
  * The time of day on a host of services, in milliseconds since the start of the run. Faults move it forward

@@ -7,7 +7,7 @@ import { formatCount } from '../../../base/lib/words.ts';
 import { decodeText, NOT_TEXT } from '../../../base/os/decode-text.ts';
 import { readStart } from '../../../base/os/read-in-chunks.ts';
 import { badInput, withinLimits } from '../../../base/os/user-error.ts';
-import type { CommandPlan, ProcessPlan, WorkloadHostPlan } from '../../../sim/scenario/services.ts';
+import type { CommandPlan, ProcessPlan, WorkloadHostPlan } from '../../../scenario/services.ts';
 import { quoteWord, splitCommand } from '../../../systems/process/command-words.ts';
 import { listSkippedLines, parseComposeEnv, parseNodeEnv } from './env-file.ts';
 

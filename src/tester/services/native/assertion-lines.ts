@@ -4,7 +4,7 @@
  * the same lines, and adds the types `eventually` and `settles`.
  */
 import * as v from 'valibot';
-import { toGoal } from '../../../sim/scenario/goal.ts';
+import { toGoal } from '../../../scenario/goal.ts';
 import { CustomProtocolError, NEVER_TRUE } from '../../../systems/sandbox/custom-protocol-error.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { PROJECT_MOUNT } from './project.ts';

@@ -1,5 +1,5 @@
 import { constants } from 'node:os';
-import type { SignalName } from '../../../sim/scenario/faults/hosts/host-controls.ts';
+import type { SignalName } from '../../../sim/acts/host-controls.ts';
 import type { RefusedCall } from '../../../sim/trace/refused-call.ts';
 import { ProcessEndError } from '../../../systems/sandbox/custom-protocol-error.ts';
 import { TracerError } from '../../../systems/sandbox/tracer-error.ts';

@@ -1,4 +1,4 @@
-import type { ProgramStep, SteppedProgram } from '../../../sim/scenario/stepped-program.ts';
+import type { ProgramStep, SteppedProgram } from '../../../scenario/stepped-program.ts';
 import { LineSplitter } from '../../../systems/process/line-splitter.ts';
 import type { ProgramPlan } from './program-plan.ts';
 import { TracedProgram } from './traced-program.ts';

@@ -10,7 +10,7 @@ import {
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { isErrorLine } from '../../../base/lib/error-cause.ts';
-import type { ProgramOptions, ProgramRunner, SteppedProgram } from '../../../sim/scenario/stepped-program.ts';
+import type { ProgramOptions, ProgramRunner, SteppedProgram } from '../../../scenario/stepped-program.ts';
 import { resolveWords, splitCommand } from '../../../systems/process/command-words.ts';
 import { createEnvironment } from '../../../systems/process/environment.ts';
 import { findProgram } from '../../../systems/process/find-program.ts';

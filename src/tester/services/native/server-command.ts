@@ -1,6 +1,6 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
-import type { CommandPlan } from '../../../sim/scenario/services.ts';
+import type { CommandPlan } from '../../../scenario/services.ts';
 import { checkLineEnds, findProgram } from '../../../systems/process/find-program.ts';
 import { startCoverage } from './code-coverage/traced-coverage.ts';
 import type { HostFolder } from './host-folder.ts';

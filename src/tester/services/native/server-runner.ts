@@ -1,9 +1,9 @@
 import { devNull } from 'node:os';
 import { isAbsolute, relative, resolve } from 'node:path';
 import { catchError } from '../../../base/lib/attempt.ts';
-import { listCommands } from '../../../sim/scenario/actions.ts';
-import type { CommandPlan } from '../../../sim/scenario/services.ts';
-import { adviseOnShell } from '../../../sim/scenario/shell-syntax.ts';
+import { listCommands } from '../../../scenario/actions.ts';
+import type { CommandPlan } from '../../../scenario/services.ts';
+import { adviseOnShell } from '../../../scenario/shell-syntax.ts';
 import { splitCommand } from '../../../systems/process/command-words.ts';
 import { ProgramError } from '../../../systems/process/program-error.ts';
 import { areSnapshotsEnabled } from '../../../systems/process/snapshot-switch.ts';

@@ -1,7 +1,7 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { readlinkSync } from 'node:fs';
 import { must } from '../../../base/lib/assert.ts';
-import { getEpochMs } from '../../../sim/scenario/date.ts';
+import { getEpochMs } from '../../../scenario/date.ts';
 import type { NetworkedPlan, ProgramPlan } from './program-plan.ts';
 import { TracerPipes } from './tracer-pipes.ts';
 

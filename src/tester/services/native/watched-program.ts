@@ -14,7 +14,7 @@ import { join } from 'node:path';
 import { StringDecoder } from 'node:string_decoder';
 import { attempt } from '../../../base/lib/attempt.ts';
 import { sleepSync } from '../../../base/os/wait-for-pipe.ts';
-import type { ProgramStep, SteppedProgram } from '../../../sim/scenario/stepped-program.ts';
+import type { ProgramStep, SteppedProgram } from '../../../scenario/stepped-program.ts';
 import { quoteWord } from '../../../systems/process/command-words.ts';
 import { getLauncher, type Launcher } from '../../../systems/process/launcher.ts';
 import { formatSignal } from '../../../systems/process/signal-names.ts';

@@ -1,7 +1,7 @@
 /** The entry of this folder: starts simulated Node processes on a kernel. */
 
 import type Http from 'node:http';
-import type { Answer, ClientRequest } from '../../../sim/scenario/protocol.ts';
+import type { Answer, ClientRequest } from '../../../scenario/protocol.ts';
 import type { Globals } from '../../../systems/sandbox/globals/create-globals.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { KernelProcess } from '../kernel/process.ts';

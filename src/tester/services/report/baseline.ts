@@ -2,8 +2,8 @@
 
 import type { Coverage } from '../../../runner/run/recovery/coverage.ts';
 import { hadFault } from '../../../runner/run/recovery/coverage.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { listServerHosts } from '../../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
+import { listServerHosts } from '../../../scenario/scenario.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
 
 const PROMISE_ADVICE =

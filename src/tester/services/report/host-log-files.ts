@@ -1,7 +1,7 @@
 import type { RunFolder } from '../../../runner/open/run-folder.ts';
 import type { HostLogs } from '../../../runner/open/run-plan.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
-import { nameServiceHosts } from '../../../sim/scenario/services.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
+import { nameServiceHosts } from '../../../scenario/services.ts';
 import type { DiskObserver } from '../../../sim/trace/disk-event.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
 import { LineBuffer } from '../../../sim/trace/line-buffer.ts';

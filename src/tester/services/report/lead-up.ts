@@ -6,7 +6,7 @@ import type { Paint } from '../../../runner/report/terminal/paint.ts';
 import { formatEventLine } from '../../../runner/report/terminal/replay.ts';
 import { createWording } from '../../../runner/run/create-wording.ts';
 import { describeEvent } from '../../../runner/run/trace.ts';
-import type { Scenario } from '../../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 import type { TraceEvent } from '../../../sim/trace/event.ts';
 import { runsServices } from '../../scenario/runs-services.ts';
 import { observeRun } from '../explain/observe-run.ts';

@@ -1,8 +1,8 @@
 /** Turns a store's response into the result of an operation, and says on what basis. */
 
 import { missing } from '../../../base/lib/assert.ts';
-import type { Answer, ClientRequest } from '../../../sim/scenario/protocol.ts';
-import type { ResponseRules } from '../../../sim/scenario/store-api.ts';
+import type { Answer, ClientRequest } from '../../../scenario/protocol.ts';
+import type { ResponseRules } from '../../../scenario/store-api.ts';
 import { seemsResult } from './likely-reading.ts';
 import type { ResponseKnowledge } from './response-case.ts';
 import { createResponseCase } from './response-case.ts';

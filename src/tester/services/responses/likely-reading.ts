@@ -4,7 +4,7 @@
  */
 
 import { writtenValue } from '../../../base/model/operation.ts';
-import type { Answer } from '../../../sim/scenario/protocol.ts';
+import type { Answer } from '../../../scenario/protocol.ts';
 import type { ResponseCase } from './response-case.ts';
 import { getTone, hasSuccessSign, isFreeText, NOT_FOUND, saysMissing, saysRefusal } from './response-kind.ts';
 import { beginsLikeKind } from './text-response.ts';

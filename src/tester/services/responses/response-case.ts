@@ -2,16 +2,11 @@
 
 import type { Json } from '../../../base/lib/json.ts';
 import { tryParseJson } from '../../../base/lib/json.ts';
-import type { LearnedResponses } from '../../../sim/scenario/baseline.ts';
-import { NOTHING_LEARNED } from '../../../sim/scenario/baseline.ts';
-import type { ClientRequest } from '../../../sim/scenario/protocol.ts';
-import type {
-  ResponsePattern,
-  ResponseRules,
-  Routes,
-  StatedResponse,
-} from '../../../sim/scenario/store-api.ts';
-import { nameRoute } from '../../../sim/scenario/store-api.ts';
+import type { LearnedResponses } from '../../../scenario/baseline.ts';
+import { NOTHING_LEARNED } from '../../../scenario/baseline.ts';
+import type { ClientRequest } from '../../../scenario/protocol.ts';
+import type { ResponsePattern, ResponseRules, Routes, StatedResponse } from '../../../scenario/store-api.ts';
+import { nameRoute } from '../../../scenario/store-api.ts';
 import type { Change } from './details.ts';
 import { listChanges, mayDenyValue } from './details.ts';
 import type { StoreResponse } from './response-kind.ts';

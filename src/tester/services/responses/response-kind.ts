@@ -7,9 +7,9 @@ import { hashText } from '../../../base/lib/hash.ts';
 import type { Json } from '../../../base/lib/json.ts';
 import { tryParseJson } from '../../../base/lib/json.ts';
 import { writtenValue } from '../../../base/model/operation.ts';
+import type { Answer, ClientRequest } from '../../../scenario/protocol.ts';
+import type { Framing } from '../../../scenario/store-api.ts';
 import { RANDOM_VALUE_LENGTH } from '../../../sim/clients/draw-operation.ts';
-import type { Answer, ClientRequest } from '../../../sim/scenario/protocol.ts';
-import type { Framing } from '../../../sim/scenario/store-api.ts';
 import type { Guess } from '../../../sim/trace/event.ts';
 
 export interface StoreResponse {

@@ -1,9 +1,9 @@
 /** The rules by which a response is read. The first that applies decides, and the last applies to every response. */
 
 import { writtenValue } from '../../../base/model/operation.ts';
-import type { Answer } from '../../../sim/scenario/protocol.ts';
-import type { ResponsePattern } from '../../../sim/scenario/store-api.ts';
-import { canMissKey } from '../../../sim/scenario/store-api.ts';
+import type { Answer } from '../../../scenario/protocol.ts';
+import type { ResponsePattern } from '../../../scenario/store-api.ts';
+import { canMissKey } from '../../../scenario/store-api.ts';
 import { formatDetail, hasErrorCode } from './details.ts';
 import { guessResult, MISSING } from './likely-reading.ts';
 import type { ResponseCase } from './response-case.ts';

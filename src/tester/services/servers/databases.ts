@@ -5,7 +5,7 @@ import {
   isDatabase,
   type ProcessPlan,
   type RedisPlan,
-} from '../../../sim/scenario/services.ts';
+} from '../../../scenario/services.ts';
 import { lookUpTracer } from '../native/find-tracer.ts';
 import { type InitFile, readInitFiles } from './init-files.ts';
 import { planDatabase } from './plan.ts';

@@ -7,7 +7,7 @@ import {
   type DatabaseName,
   type DatabasePlan,
   SERVER_PORTS,
-} from '../../../sim/scenario/services.ts';
+} from '../../../scenario/services.ts';
 import { quoteWord } from '../../../systems/process/command-words.ts';
 import type { InitFile } from './init-files.ts';
 import { getMongodbRecipe } from './mongodb.ts';

@@ -1,7 +1,7 @@
 /** What the files of the single database servers have in common. */
 import { existsSync, realpathSync } from 'node:fs';
 import { badInput } from '../../../base/os/user-error.ts';
-import type { DatabasePlan } from '../../../sim/scenario/services.ts';
+import type { DatabasePlan } from '../../../scenario/services.ts';
 import { tryFindProgram } from '../../../systems/process/find-program.ts';
 
 /** How to prepare and start one server. All paths are relative to the host's folder. */

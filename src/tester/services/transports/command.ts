@@ -1,5 +1,5 @@
 import { LIMITS } from '../../../base/lib/limits.ts';
-import type { TextRoute } from '../../../sim/scenario/store-api.ts';
+import type { TextRoute } from '../../../scenario/store-api.ts';
 import { quoteWord, splitCommand } from '../../../systems/process/command-words.ts';
 import type { KernelProcess } from '../kernel/process.ts';
 import type { CommandListener } from '../native/command-listener.ts';

@@ -3,10 +3,10 @@
 import { isIP } from 'node:net';
 import { mapTexts } from '../../../base/lib/json.ts';
 import { removeTerminalCodes } from '../../../base/lib/terminal-codes.ts';
-import { LOOPBACK_ADDRESS } from '../../../sim/scenario/addresses.ts';
-import { findRoute, type HttpRoute } from '../../../sim/scenario/http-api.ts';
-import type { ClientRequest } from '../../../sim/scenario/protocol.ts';
-import { nameRoute } from '../../../sim/scenario/store-api.ts';
+import { LOOPBACK_ADDRESS } from '../../../scenario/addresses.ts';
+import { findRoute, type HttpRoute } from '../../../scenario/http-api.ts';
+import type { ClientRequest } from '../../../scenario/protocol.ts';
+import { nameRoute } from '../../../scenario/store-api.ts';
 import { shorten } from '../../../sim/trace/format/name.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { KernelProcess } from '../kernel/process.ts';

@@ -1,4 +1,4 @@
-import type { CommandApi, TextRoute } from '../../../sim/scenario/store-api.ts';
+import type { CommandApi, TextRoute } from '../../../scenario/store-api.ts';
 import { quoteWord } from '../../../systems/process/command-words.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { KernelProcess } from '../kernel/process.ts';

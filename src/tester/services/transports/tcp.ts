@@ -1,5 +1,5 @@
-import type { Framing, TcpApi, TextRoute } from '../../../sim/scenario/store-api.ts';
-import { ROUTE_NAMES } from '../../../sim/scenario/store-api.ts';
+import type { Framing, TcpApi, TextRoute } from '../../../scenario/store-api.ts';
+import { ROUTE_NAMES } from '../../../scenario/store-api.ts';
 import { splitCommand } from '../../../systems/process/command-words.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { KernelProcess } from '../kernel/process.ts';

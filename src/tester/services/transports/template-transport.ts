@@ -1,9 +1,9 @@
 import { removeTerminalCodes } from '../../../base/lib/terminal-codes.ts';
-import type { HostNames } from '../../../sim/scenario/addresses.ts';
-import { fillForTarget } from '../../../sim/scenario/placeholders.ts';
-import type { ClientRequest } from '../../../sim/scenario/protocol.ts';
-import type { Framing, ResponseRules, Routes, TextRoute } from '../../../sim/scenario/store-api.ts';
-import { nameRoute } from '../../../sim/scenario/store-api.ts';
+import type { HostNames } from '../../../scenario/addresses.ts';
+import { fillForTarget } from '../../../scenario/placeholders.ts';
+import type { ClientRequest } from '../../../scenario/protocol.ts';
+import type { Framing, ResponseRules, Routes, TextRoute } from '../../../scenario/store-api.ts';
+import { nameRoute } from '../../../scenario/store-api.ts';
 import { ResponseLimitError } from '../../../systems/sandbox/custom-protocol-error.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { RequestContext, Transport } from '../kernel/program.ts';

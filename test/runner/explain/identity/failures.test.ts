@@ -1,7 +1,7 @@
 import test from 'ava';
 import { InvariantError } from '../../../../src/base/lib/assert.ts';
 import { findFailures } from '../../../../src/runner/explain/identity/failures.ts';
-import type { Scenario } from '../../../../src/sim/scenario/scenario.ts';
+import type { Scenario } from '../../../../src/scenario/scenario.ts';
 import { CustomProtocolError } from '../../../../src/systems/sandbox/custom-protocol-error.ts';
 import { createScenario } from '../../run/drills.ts';
 

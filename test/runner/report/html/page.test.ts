@@ -2,8 +2,8 @@ import test from 'ava';
 import { chooseRowToExplain, type Recording, recordRun } from '../../../../src/runner/explain/recording.ts';
 import { explainFailure } from '../../../../src/runner/explain/story.ts';
 import { formatPage, type ReportContent } from '../../../../src/runner/report/html/page.ts';
-import type { Action } from '../../../../src/sim/scenario/act.ts';
-import type { Scenario } from '../../../../src/sim/scenario/scenario.ts';
+import type { Scenario } from '../../../../src/scenario/scenario.ts';
+import type { Action } from '../../../../src/sim/acts/act.ts';
 import { staleRead } from '../../explain/counterexample.ts';
 
 const HOSTILE = `</script><script>alert(1)</script><img src=x onerror='a"b'>&\u2028`;

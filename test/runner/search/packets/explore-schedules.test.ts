@@ -4,8 +4,8 @@ import {
   type ExploreOptions,
   exploreSchedules,
 } from '../../../../src/runner/search/packets/explore-schedules.ts';
-import type { Protocol } from '../../../../src/sim/scenario/protocol.ts';
-import type { Scenario } from '../../../../src/sim/scenario/scenario.ts';
+import type { Protocol } from '../../../../src/scenario/protocol.ts';
+import type { Scenario } from '../../../../src/scenario/scenario.ts';
 import { readScenarioFile } from '../../../../src/tester/scenario/read.ts';
 
 type Message = { readonly about: number; readonly value?: string | null; readonly counter?: number };

@@ -1,5 +1,5 @@
 import { key } from '../../../../src/base/model/ids.ts';
-import type { DiskFault } from '../../../../src/sim/scenario/faults/hosts/host-controls.ts';
+import type { DiskFault } from '../../../../src/sim/acts/host-controls.ts';
 import type { Recovery } from '../../../../src/sim/world/disk/disk-content.ts';
 import type { DueWrite, HostDisk } from '../../../../src/sim/world/disk/host-disk.ts';
 import type { LogEntry } from '../../../../src/store/node/log-entry.ts';

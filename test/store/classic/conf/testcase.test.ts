@@ -1,6 +1,6 @@
 import test from 'ava';
 import { NEVER } from '../../../../src/base/lib/ratio.ts';
-import { ScenarioError } from '../../../../src/sim/scenario/scenario-error.ts';
+import { ScenarioError } from '../../../../src/scenario/scenario-error.ts';
 import { type ClassicTestcase, parseClassic } from '../../../../src/store/classic/conf/testcase.ts';
 import { testcaseWith } from '../../../sim/world/plain-scenario.ts';
 

@@ -2,7 +2,7 @@ import test from 'ava';
 import { must } from '../../../../src/base/lib/assert.ts';
 import type { PointsTable } from '../../../../src/check/points-table.ts';
 import { simulate } from '../../../../src/runner/run/simulate.ts';
-import type { ClassicGrading, Scenario } from '../../../../src/sim/scenario/scenario.ts';
+import type { ClassicGrading, Scenario } from '../../../../src/scenario/scenario.ts';
 import { buildClassic } from '../../../../src/store/classic/conf/build.ts';
 import { SWIM_SETTINGS } from '../../../../src/store/classic/conf/settings.ts';
 import { parseClassic } from '../../../../src/store/classic/conf/testcase.ts';

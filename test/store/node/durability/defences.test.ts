@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import test from 'ava';
 import { must } from '../../../../src/base/lib/assert.ts';
 import { judgeRun } from '../../../../src/runner/run/judge-run.ts';
-import type { CheckerName } from '../../../../src/sim/scenario/expectation.ts';
+import type { CheckerName } from '../../../../src/scenario/expectation.ts';
 import type { Settings } from '../../../../src/store/node/settings.ts';
 import { loadTestcases } from '../../../../src/tester/load.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';

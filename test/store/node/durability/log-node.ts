@@ -1,5 +1,5 @@
 import { nodeId, requestId } from '../../../../src/base/model/ids.ts';
-import type { DiskFault } from '../../../../src/sim/scenario/faults/hosts/host-controls.ts';
+import type { DiskFault } from '../../../../src/sim/acts/host-controls.ts';
 import { type DueWrite, HostDisk } from '../../../../src/sim/world/disk/host-disk.ts';
 import { RandomStreams } from '../../../../src/sim/world/random-streams.ts';
 import type { NodeAcknowledgement } from '../../../../src/store/node/durability/write-ahead-log.ts';

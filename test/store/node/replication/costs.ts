@@ -2,7 +2,7 @@ import { must } from '../../../../src/base/lib/assert.ts';
 import type { Key, NodeId } from '../../../../src/base/model/ids.ts';
 import type { Level, Operation } from '../../../../src/base/model/operation.ts';
 import { simulate } from '../../../../src/runner/run/simulate.ts';
-import type { Scenario } from '../../../../src/sim/scenario/scenario.ts';
+import type { Scenario } from '../../../../src/scenario/scenario.ts';
 import type { TraceEvent } from '../../../../src/sim/trace/event.ts';
 import { Ring } from '../../../../src/store/node/core/ring/ring.ts';
 import { DRILL } from '../../../../src/store/node/profiles.ts';

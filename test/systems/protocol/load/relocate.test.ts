@@ -1,5 +1,5 @@
 import test from 'ava';
-import { buildScenario } from '../../../../src/sim/scenario/build.ts';
+import { buildScenario } from '../../../../src/scenario/build.ts';
 import { relocateScenarioPaths } from '../../../../src/systems/protocol/load/relocate.ts';
 import { parseScenario } from '../../../../src/tester/scenario/read.ts';
 

@@ -5,7 +5,7 @@ import { must } from '../../../../src/base/lib/assert.ts';
 import { runInMacrotask } from '../../../../src/base/os/run-in-macrotask.ts';
 import { formatScenario } from '../../../../src/runner/open/parse/format-scenario.ts';
 import { playRun } from '../../../../src/runner/run/judge-run.ts';
-import type { Tactics } from '../../../../src/sim/scenario/rounds/scripts.ts';
+import type { Tactics } from '../../../../src/scenario/rounds/scripts.ts';
 import { exploreRounds } from '../../../../src/tester/explore/search/rounds/explore-rounds.ts';
 import { withRoundsPlan } from '../../../../src/tester/explore/search/rounds/plan.ts';
 import type { Trial } from '../../../../src/tester/explore/search/trial.ts';

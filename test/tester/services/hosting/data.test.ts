@@ -1,7 +1,7 @@
 import test from 'ava';
 import { runInMacrotask } from '../../../../src/base/os/run-in-macrotask.ts';
 import { findFailures } from '../../../../src/runner/explain/identity/failures.ts';
-import { isBusyAct } from '../../../../src/sim/scenario/act.ts';
+import { isBusyAct } from '../../../../src/sim/acts/act.ts';
 import { formatStore } from '../baseline/hooked-store.ts';
 import { loadCluster, runCluster } from './small-cluster.ts';
 

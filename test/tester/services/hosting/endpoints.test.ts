@@ -1,6 +1,6 @@
 import test from 'ava';
 import { formatScenario } from '../../../../src/runner/open/parse/format-scenario.ts';
-import { buildScenario } from '../../../../src/sim/scenario/build.ts';
+import { buildScenario } from '../../../../src/scenario/build.ts';
 import { parseScenario } from '../../../../src/tester/scenario/read.ts';
 import { runProject, testTraced } from './run-project.ts';
 

@@ -8,7 +8,7 @@ import { PLAIN } from '../../../../src/runner/report/terminal/paint.ts';
 import { formatWitnesses } from '../../../../src/runner/report/terminal/verdicts.ts';
 import { createWording } from '../../../../src/runner/run/create-wording.ts';
 import { describeEvent, formatTraceLine } from '../../../../src/runner/run/trace.ts';
-import type { Scenario } from '../../../../src/sim/scenario/scenario.ts';
+import type { Scenario } from '../../../../src/scenario/scenario.ts';
 import type { RareEvent, TraceEvent } from '../../../../src/sim/trace/event.ts';
 import type { CommonNote } from '../../../../src/sim/trace/kinds.ts';
 import { findSignal } from '../../../../src/sim/trace/process-note.ts';

@@ -1,7 +1,7 @@
 import type { NodeId, Tick, Timer } from '../../../../src/base/lib/numbers.ts';
 import { Dice, openStream } from '../../../../src/base/lib/random.ts';
-import { HostNames } from '../../../../src/sim/scenario/addresses.ts';
-import type { NetworkOptions } from '../../../../src/sim/scenario/scenario.ts';
+import { HostNames } from '../../../../src/scenario/addresses.ts';
+import type { NetworkOptions } from '../../../../src/scenario/scenario.ts';
 import type { AnyNote } from '../../../../src/sim/trace/kinds.ts';
 import {
   Kernel,

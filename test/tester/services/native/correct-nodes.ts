@@ -1,7 +1,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { runAndJudge } from '../../../../src/runner/run/judge-run.ts';
-import { WORKLOAD_NAMES } from '../../../../src/sim/scenario/maelstrom/call-workload.ts';
+import { WORKLOAD_NAMES } from '../../../../src/scenario/maelstrom/call-workload.ts';
 import { readScenarioFile } from '../../../../src/tester/scenario/read.ts';
 import { CommandRunner } from '../../../../src/tester/services/native/program-runner.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';

@@ -1,6 +1,6 @@
 import { findCauseInLog } from '../../../../check/trace/process-failure.ts';
-import { listHostNames } from '../../../../sim/scenario/host-names.ts';
-import type { Scenario } from '../../../../sim/scenario/scenario.ts';
+import { listHostNames } from '../../../../scenario/host-names.ts';
+import type { Scenario } from '../../../../scenario/scenario.ts';
 import type { RareEvent } from '../../../../sim/trace/event.ts';
 import { sanitizeOutput } from '../../../../sim/trace/format/name.ts';
 

@@ -3,7 +3,7 @@
 import { must } from '../../../../base/lib/assert.ts';
 import { catchError } from '../../../../base/lib/attempt.ts';
 import { out } from '../../../../cli/output.ts';
-import type { HttpApi, HttpRoute } from '../../../../sim/scenario/http-api.ts';
+import type { HttpApi, HttpRoute } from '../../../../scenario/http-api.ts';
 import { CustomProtocolError } from '../../../../systems/sandbox/custom-protocol-error.ts';
 import type { EqualServices } from '../../../init/equal-services.ts';
 import { prepareTestcase } from '../../../load.ts';

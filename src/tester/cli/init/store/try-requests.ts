@@ -7,7 +7,7 @@ import type { Operation } from '../../../../base/model/operation.ts';
 import { isUserError } from '../../../../runner/open/internal-error.ts';
 import { closeSimulation } from '../../../../runner/run/simulation.ts';
 import { dropSnapshots } from '../../../../runner/run/snapshots.ts';
-import type { LearnedResponses } from '../../../../sim/scenario/baseline.ts';
+import type { LearnedResponses } from '../../../../scenario/baseline.ts';
 import type { RareEvent } from '../../../../sim/trace/event.ts';
 import { TracerError } from '../../../../systems/sandbox/tracer-error.ts';
 import { loadServicesSystem } from '../../../load.ts';

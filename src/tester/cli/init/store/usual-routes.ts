@@ -1,5 +1,5 @@
 /** The requests by which key-value stores usually write and read, the likeliest first. */
-import type { HttpRoute } from '../../../../sim/scenario/http-api.ts';
+import type { HttpRoute } from '../../../../scenario/http-api.ts';
 import type { ShownRequests } from '../../../init/cluster/shown-requests.ts';
 
 export interface RouteGuess {

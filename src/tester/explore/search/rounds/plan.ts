@@ -2,13 +2,13 @@
 
 import { must } from '../../../../base/lib/assert.ts';
 import { sortActs } from '../../../../runner/shrink/act-groups.ts';
-import type { Act } from '../../../../sim/scenario/act.ts';
-import { HEAL_ACT_NUMBER } from '../../../../sim/scenario/expand/acts.ts';
-import { FIRST_SWARM_ACT_NUMBER } from '../../../../sim/scenario/expand/expansion.ts';
-import { RECOVERY_FAILOVERS } from '../../../../sim/scenario/rounds/limits.ts';
-import type { Tactics } from '../../../../sim/scenario/rounds/scripts.ts';
-import type { Scenario } from '../../../../sim/scenario/scenario.ts';
-import { extendLoad } from '../../../../sim/scenario/workload.ts';
+import { HEAL_ACT_NUMBER } from '../../../../scenario/expand/acts.ts';
+import { FIRST_SWARM_ACT_NUMBER } from '../../../../scenario/faults/expansion/expansion.ts';
+import { RECOVERY_FAILOVERS } from '../../../../scenario/rounds/limits.ts';
+import type { Tactics } from '../../../../scenario/rounds/scripts.ts';
+import type { Scenario } from '../../../../scenario/scenario.ts';
+import type { Act } from '../../../../sim/acts/act.ts';
+import { extendLoad } from '../../../../sim/workloads/workload-plan.ts';
 import { allowsProbes } from '../../../nemesis/client.ts';
 import { withScripts } from '../../../nemesis/interpreter.ts';
 import type { Moment } from '../../../nemesis/moments.ts';

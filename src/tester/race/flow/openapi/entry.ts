@@ -4,7 +4,7 @@ import { existsSync, realpathSync, statSync } from 'node:fs';
 import { basename, join, resolve, sep } from 'node:path';
 import { $RefParser, type FileInfo, JSONParserErrorGroup } from '@apidevtools/json-schema-ref-parser';
 import { InputBudget, LIMITS, LimitError } from '../../../../base/lib/limits.ts';
-import { cleanYaml, parseYaml, toValue } from '../../../../sim/scenario/file/parse-yaml.ts';
+import { cleanYaml, parseYaml, toValue } from '../../../../scenario/yaml/parse-yaml.ts';
 import {
   type Description,
   type DescriptionText,

@@ -2,7 +2,7 @@
 
 import type { TraceWitness } from '../../../../check/trace/witness.ts';
 import type { WatchedRun } from '../../../../runner/explain/explainer.ts';
-import { listTargetHosts } from '../../../../sim/scenario/scenario.ts';
+import { listTargetHosts } from '../../../../scenario/scenario.ts';
 import { hostNumber } from '../../../../sim/world/node-ids.ts';
 import { findDisagreement } from './disagreement.ts';
 import { type Crash, examineCrash } from './file-calls.ts';

@@ -1,5 +1,5 @@
 import type { EventOf } from '../../../../check/trace/trace-index.ts';
-import type { Scenario } from '../../../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../../../scenario/scenario.ts';
 import { TEARABLE_WRITE } from '../../../../sim/trace/crash-form.ts';
 import type { Wording } from '../../../../sim/trace/format/wording.ts';
 

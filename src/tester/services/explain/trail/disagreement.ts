@@ -4,7 +4,7 @@ import { type Access, isWrite } from '../../../../check/recovery/accesses.ts';
 import { findMissedWrite, shows } from '../../../../check/recovery/missed-write.ts';
 import type { TraceWitness } from '../../../../check/trace/witness.ts';
 import type { WatchedRun } from '../../../../runner/explain/explainer.ts';
-import { listServerHosts } from '../../../../sim/scenario/scenario.ts';
+import { listServerHosts } from '../../../../scenario/scenario.ts';
 import { findServer } from '../../../../sim/trace/event.ts';
 import { listRunAccesses } from './accesses.ts';
 import { isStop, listPeriods, type Period } from './periods.ts';

@@ -11,7 +11,7 @@ import type { Stop, StoryLine } from '../../../../runner/explain/steps/line.ts';
 import { createWording } from '../../../../runner/run/create-wording.ts';
 import type { JudgedRow } from '../../../../runner/run/judge.ts';
 import { describeEvent } from '../../../../runner/run/trace.ts';
-import { listTargetHosts, type Scenario } from '../../../../sim/scenario/scenario.ts';
+import { listTargetHosts, type Scenario } from '../../../../scenario/scenario.ts';
 import { findServer, type RareEvent, type TraceEvent } from '../../../../sim/trace/event.ts';
 import { sanitize, shorten } from '../../../../sim/trace/format/name.ts';
 import { formatOperation, formatOutcome } from '../../../../sim/trace/format/operation.ts';

@@ -6,7 +6,7 @@ import type { TraceWitness } from '../../../../check/trace/witness.ts';
 import type { WatchedRun } from '../../../../runner/explain/explainer.ts';
 import type { Stop } from '../../../../runner/explain/steps/line.ts';
 import { createWording } from '../../../../runner/run/create-wording.ts';
-import { listServerHosts } from '../../../../sim/scenario/scenario.ts';
+import { listServerHosts } from '../../../../scenario/scenario.ts';
 import { findServer } from '../../../../sim/trace/event.ts';
 import { sanitize } from '../../../../sim/trace/format/name.ts';
 import { locateEvent } from './accesses.ts';

@@ -12,20 +12,20 @@ import { NEVER } from '../../../../base/lib/ratio.ts';
 import { runScript, type Script, sleep } from '../../../../base/lib/script.ts';
 import { type Key, key as toKey } from '../../../../base/model/ids.ts';
 import { type Operation, writtenValue } from '../../../../base/model/operation.ts';
+import type { Burst } from '../../../../sim/acts/act.ts';
 import { Clients } from '../../../../sim/clients/clients.ts';
 import type { Route } from '../../../../sim/clients/cluster-client.ts';
 import { createFirstWrite, drawOperation, drawValue } from '../../../../sim/clients/draw-operation.ts';
 import { findFixedHost } from '../../../../sim/clients/fixed-host.ts';
 import { KnownValues } from '../../../../sim/clients/known-values.ts';
 import type { RequestQueue } from '../../../../sim/clients/request-queue.ts';
-import type { Burst } from '../../../../sim/scenario/act.ts';
+import type { RareEvent } from '../../../../sim/trace/event.ts';
 import {
   FIRST_BURST_ID,
   isDeletedKey,
   MAX_OPERATIONS,
   type WorkloadPlan,
-} from '../../../../sim/scenario/workload.ts';
-import type { RareEvent } from '../../../../sim/trace/event.ts';
+} from '../../../../sim/workloads/workload-plan.ts';
 
 const MAX_CLIENTS = 6;
 const OPERATIONS_PER_KEY = 20;

@@ -2,12 +2,12 @@
 
 import { Dice } from '../../../../base/lib/random.ts';
 import { writtenValue } from '../../../../base/model/operation.ts';
+import { hasSharedSetUp, listPossibleTargets, type Scenario } from '../../../../scenario/scenario.ts';
+import type { Burst } from '../../../../sim/acts/act.ts';
+import type { Preempt, Withhold } from '../../../../sim/acts/host-controls.ts';
 import type { RequestQueue } from '../../../../sim/clients/request-queue.ts';
-import type { Burst } from '../../../../sim/scenario/act.ts';
-import type { Preempt, Withhold } from '../../../../sim/scenario/faults/hosts/host-controls.ts';
-import { hasSharedSetUp, listPossibleTargets, type Scenario } from '../../../../sim/scenario/scenario.ts';
-import { isDeletedKey } from '../../../../sim/scenario/workload.ts';
 import type { RareEvent } from '../../../../sim/trace/event.ts';
+import { isDeletedKey } from '../../../../sim/workloads/workload-plan.ts';
 import { type Host, isRunning } from '../../../../sim/world/host.ts';
 import type { World } from '../../../../sim/world/world.ts';
 import type { Kernel } from '../../kernel/kernel.ts';

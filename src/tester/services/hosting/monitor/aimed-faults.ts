@@ -1,6 +1,6 @@
 /** Applies the faults that wait for a message, a connection, a lookup or a sync. */
 import { must } from '../../../../base/lib/assert.ts';
-import type { Act } from '../../../../sim/scenario/act.ts';
+import type { Act } from '../../../../sim/acts/act.ts';
 import {
   type AimedFault,
   type FaultPoint,
@@ -9,7 +9,7 @@ import {
   type Position,
   type ProcessEffect,
   type Survey,
-} from '../../../../sim/scenario/faults/aimed/aimed-fault.ts';
+} from '../../../../sim/acts/aimed-fault.ts';
 import type { WatchedSocket } from '../../kernel/monitor.ts';
 import type { Gate, ReadGates } from '../../kernel/read-gates.ts';
 import type { Message } from '../../traffic/connection-follower.ts';

@@ -3,9 +3,9 @@
  * until a host reaches its point, so a run is the same without the acts that never fire.
  */
 
-import type { CrashAtAct } from '../../../../sim/scenario/act.ts';
-import type { Scenario } from '../../../../sim/scenario/scenario.ts';
-import type { ProcessPlan } from '../../../../sim/scenario/services.ts';
+import type { Scenario } from '../../../../scenario/scenario.ts';
+import type { ProcessPlan } from '../../../../scenario/services.ts';
+import type { CrashAtAct } from '../../../../sim/acts/act.ts';
 import { TEARABLE_WRITE } from '../../../../sim/trace/crash-form.ts';
 import type { FileStep, ProcessPoints } from '../../kernel/crash-points.ts';
 import type { Kernel } from '../../kernel/kernel.ts';

@@ -1,6 +1,6 @@
 /** Decides when a wait is a hang, and keeps the run going until that is known. */
 
-import type { Scenario } from '../../../../sim/scenario/scenario.ts';
+import type { Scenario } from '../../../../scenario/scenario.ts';
 import { isRunning } from '../../../../sim/world/host.ts';
 import { hasLastingFault } from '../../../../sim/world/host-controls.ts';
 import type { SimulationOptions } from '../../../../sim/world/simulation-options.ts';

@@ -1,4 +1,4 @@
-import type { HostNames } from '../../../../sim/scenario/addresses.ts';
+import type { HostNames } from '../../../../scenario/addresses.ts';
 import type { CommonNote } from '../../../../sim/trace/kinds.ts';
 import type { Recorder } from '../../../../sim/trace/recorder.ts';
 import { isRunning } from '../../../../sim/world/host.ts';

@@ -1,5 +1,5 @@
-import { type FaultPoint, MAX_SURVEY_POINTS } from '../../../../sim/scenario/faults/aimed/aimed-fault.ts';
-import { hasSharedSetUp, type Scenario } from '../../../../sim/scenario/scenario.ts';
+import { hasSharedSetUp, type Scenario } from '../../../../scenario/scenario.ts';
+import { type FaultPoint, MAX_SURVEY_POINTS } from '../../../../sim/acts/aimed-fault.ts';
 import type { Supervisor } from '../../../../sim/world/hosting.ts';
 import type { SimulationOptions } from '../../../../sim/world/simulation-options.ts';
 import type { Monitor, SocketWatcher, WatchedSocket } from '../../kernel/monitor.ts';

@@ -1,7 +1,6 @@
 import { Dice, openStream } from '../../../../base/lib/random.ts';
 import type { Script } from '../../../../base/lib/script.ts';
 import { mapTogether, runScript, sleep } from '../../../../base/lib/script.ts';
-import type { Members } from '../../../../sim/clients/members.ts';
 import {
   countMinMembers,
   findAction,
@@ -9,16 +8,17 @@ import {
   isStandby,
   JOIN,
   LEAVE,
-} from '../../../../sim/scenario/actions.ts';
-import type { HostNames } from '../../../../sim/scenario/addresses.ts';
-import { isUnchecked } from '../../../../sim/scenario/promises.ts';
-import { DEFAULT_RECOVERY_TICKS } from '../../../../sim/scenario/rounds/failover.ts';
-import type { Scenario } from '../../../../sim/scenario/scenario.ts';
-import type { ActionPlan } from '../../../../sim/scenario/services.ts';
-import { runsApplication, type StateGoal } from '../../../../sim/scenario/services.ts';
-import { getRequestInterval } from '../../../../sim/scenario/workload.ts';
+} from '../../../../scenario/actions.ts';
+import type { HostNames } from '../../../../scenario/addresses.ts';
+import { isUnchecked } from '../../../../scenario/promises.ts';
+import { DEFAULT_RECOVERY_TICKS } from '../../../../scenario/rounds/failover.ts';
+import type { Scenario } from '../../../../scenario/scenario.ts';
+import type { ActionPlan } from '../../../../scenario/services.ts';
+import { runsApplication, type StateGoal } from '../../../../scenario/services.ts';
+import type { Members } from '../../../../sim/clients/members.ts';
 import type { CommonNote, Membership } from '../../../../sim/trace/kinds.ts';
 import type { Recorder } from '../../../../sim/trace/recorder.ts';
+import { getRequestInterval } from '../../../../sim/workloads/workload-plan.ts';
 import type { Host } from '../../../../sim/world/host.ts';
 import type { World } from '../../../../sim/world/world.ts';
 import type { KernelNode } from '../kernel-node.ts';

@@ -1,7 +1,7 @@
 /** The calls of an adapter's functions other than reads and writes, and what their results mean. */
 
-import type { AdapterFunction } from '../../../../sim/scenario/workloads/adapter-function.ts';
-import type { CallOutcome } from '../../../../sim/scenario/workloads/workload.ts';
+import type { AdapterFunction } from '../../../../sim/workloads/adapter-function.ts';
+import type { CallOutcome } from '../../../../sim/workloads/workload.ts';
 import type { AdapterCall } from '../../kernel/program.ts';
 
 export const LEADS_CALL: AdapterCall<boolean> = {

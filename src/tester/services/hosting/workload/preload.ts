@@ -7,11 +7,11 @@ import type { Script } from '../../../../base/lib/script.ts';
 import { mapTogether, sleep } from '../../../../base/lib/script.ts';
 import { key as toKey } from '../../../../base/model/ids.ts';
 import type { Operation } from '../../../../base/model/operation.ts';
+import { DEFAULT_RECOVERY_TICKS } from '../../../../scenario/rounds/failover.ts';
+import type { Scenario } from '../../../../scenario/scenario.ts';
+import { listTargetHosts } from '../../../../scenario/scenario.ts';
 import { createFirstWrite, drawRandomValue } from '../../../../sim/clients/draw-operation.ts';
-import { DEFAULT_RECOVERY_TICKS } from '../../../../sim/scenario/rounds/failover.ts';
-import type { Scenario } from '../../../../sim/scenario/scenario.ts';
-import { listTargetHosts } from '../../../../sim/scenario/scenario.ts';
-import { MAX_OPERATIONS } from '../../../../sim/scenario/workload.ts';
+import { MAX_OPERATIONS } from '../../../../sim/workloads/workload-plan.ts';
 import type { ServicesCode } from '../services-code.ts';
 import type { WorkloadRequests } from '../workload-requests.ts';
 

@@ -2,7 +2,7 @@ import { must } from '../../../../base/lib/assert.ts';
 import type { Script } from '../../../../base/lib/script.ts';
 import type { Route } from '../../../../sim/clients/cluster-client.ts';
 import type { RequestQueue } from '../../../../sim/clients/request-queue.ts';
-import type { WorkloadPlan } from '../../../../sim/scenario/workload.ts';
+import type { WorkloadPlan } from '../../../../sim/workloads/workload-plan.ts';
 import type { World } from '../../../../sim/world/world.ts';
 import type { AdapterCall, Transport } from '../../kernel/program.ts';
 import { replyOnce } from '../../kernel/program.ts';

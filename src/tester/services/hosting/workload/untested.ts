@@ -1,8 +1,8 @@
 import { type OperationResult, writtenValue } from '../../../../base/model/operation.ts';
 import { type EventOf, getReadValue } from '../../../../check/trace/trace-index.ts';
-import { UNCHECKED } from '../../../../sim/scenario/expectation.ts';
-import { allowsLoss, formatExpect, isUnchecked } from '../../../../sim/scenario/promises.ts';
-import { listPossibleTargets, type Scenario } from '../../../../sim/scenario/scenario.ts';
+import { UNCHECKED } from '../../../../scenario/expectation.ts';
+import { allowsLoss, formatExpect, isUnchecked } from '../../../../scenario/promises.ts';
+import { listPossibleTargets, type Scenario } from '../../../../scenario/scenario.ts';
 import type { RareEvent } from '../../../../sim/trace/event.ts';
 import { readFaultChange } from '../../../../sim/trace/fault-periods.ts';
 import type { CommonNote } from '../../../../sim/trace/kinds.ts';

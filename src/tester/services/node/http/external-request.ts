@@ -5,7 +5,7 @@
 import { isUtf8 } from 'node:buffer';
 import type { IncomingMessage, request as requestOverHttp } from 'node:http';
 import type { Duplex } from 'node:stream';
-import type { Answer, ClientRequest } from '../../../../sim/scenario/protocol.ts';
+import type { Answer, ClientRequest } from '../../../../scenario/protocol.ts';
 import { connect } from '../net/net-module.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
 import { FORM_BOUNDARY } from './fetch.ts';

@@ -2,9 +2,9 @@
 
 import { inspect } from 'node:util';
 import { UNAVAILABLE } from '../../../../base/model/operation.ts';
-import type { Answer, ClientRequest } from '../../../../sim/scenario/protocol.ts';
-import { DELETED_KEY } from '../../../../sim/scenario/workload.ts';
-import { type Reject, toText } from '../../../../sim/scenario/workloads/adapter-function.ts';
+import type { Answer, ClientRequest } from '../../../../scenario/protocol.ts';
+import { type Reject, toText } from '../../../../sim/workloads/adapter-function.ts';
+import { DELETED_KEY } from '../../../../sim/workloads/workload-plan.ts';
 import { CustomProtocolError } from '../../../../systems/sandbox/custom-protocol-error.ts';
 import { getMessage } from '../../../../systems/sandbox/error-context.ts';
 import type { AdapterCall } from '../../kernel/program.ts';

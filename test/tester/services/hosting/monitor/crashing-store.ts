@@ -1,8 +1,8 @@
 import type { ExecutionContext } from 'ava';
 import { runInMacrotask } from '../../../../../src/base/os/run-in-macrotask.ts';
 import { simulate } from '../../../../../src/runner/run/simulate.ts';
-import type { Act } from '../../../../../src/sim/scenario/act.ts';
-import type { Scenario } from '../../../../../src/sim/scenario/scenario.ts';
+import type { Scenario } from '../../../../../src/scenario/scenario.ts';
+import type { Act } from '../../../../../src/sim/acts/act.ts';
 import { loadCluster } from '../small-cluster.ts';
 
 export function loadPlan(t: ExecutionContext, service: string, faults: string, files: object): Scenario {

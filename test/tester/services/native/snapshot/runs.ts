@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { runInMacrotask } from '../../../../../src/base/os/run-in-macrotask.ts';
 import { simulate } from '../../../../../src/runner/run/simulate.ts';
-import type { Scenario } from '../../../../../src/sim/scenario/scenario.ts';
+import type { Scenario } from '../../../../../src/scenario/scenario.ts';
 import type { RareEvent } from '../../../../../src/sim/trace/event.ts';
 import { formatLogLine, isProcessNote } from '../../../../../src/sim/trace/process-note.ts';
 import type { SimulationOptions } from '../../../../../src/sim/world/simulation-options.ts';

@@ -1,0 +1,34 @@
+import { formatRatio } from '../../fields/exact-ratio.ts';
+import { drawShare, type FaultGenerator } from '../draw/fault-generator.ts';
+import { defineLinkFault, describeShare, type ShareFault, shareSeverity } from './link-fault.ts';
+
+/** The selected packets arrive twice. Faults stack: two on one link can yield four copies. */
+export type Duplicate = ShareFault<'duplicate'>;
+
+/** Defines the `duplicate` fault of scenario files, which duplicates a random fraction of the packets on some links. */
+export const duplicate = defineLinkFault({
+  kind: 'duplicate',
+  helpText: 'packets arrive twice',
+  fields: ({ links, required, share }) => ({ duplicate: required(share, 'share of packets'), ...links }),
+  createFault: (entry, chooseLinks): Duplicate => ({
+    kind: 'duplicate',
+    links: chooseLinks(entry),
+    ratio: entry.duplicate,
+  }),
+  formatEntry: ({ ratio }, links) => ({ duplicate: formatRatio(ratio), ...links }),
+  pipelineStage: () => 'duplicate',
+  createRule: ({ ratio }, context) => {
+    const isDuplicated = context.createSampler(ratio);
+    return (packet) => (isDuplicated(packet) ? 'duplicate' : 'pass');
+  },
+  describe: (fault, wording) => describeShare(fault, 'delivered twice', wording),
+  canDelayHeartbeats: () => false,
+  severity: shareSeverity,
+  // Unsupported on real connections, for this reason.
+  tcpEffect: 'TCP hands nothing over twice',
+});
+
+/** Generator for swarms (random scenarios). Duplication loses nothing, so it is applied to all links. */
+export const drawDuplicate: FaultGenerator = (context) => [
+  { entryKind: 'duplicate', ...context.period, duplicate: drawShare(context, { maxPercent: 20 }) },
+];

@@ -1,0 +1,262 @@
+import type { Level } from '../base/model/operation.ts';
+import type { Profile } from '../base/model/profile.ts';
+import type { Ticks } from '../base/model/time.ts';
+import type { Act } from '../sim/acts/act.ts';
+import type { LatencyShape } from '../sim/acts/latency-shape.ts';
+import type { WorkloadPlan } from '../sim/workloads/workload-plan.ts';
+import { listWrites } from '../sim/workloads/workload-plan.ts';
+import { isStandby } from './actions.ts';
+import type { Baseline } from './baseline.ts';
+import type { Expectation } from './expectation.ts';
+import type { FindingRecord } from './finding.ts';
+import type { ServiceName } from './maelstrom/services.ts';
+import type { CustomProtocol, LoadedCode } from './protocol-program.ts';
+import type { RoundLimits } from './rounds/limits.ts';
+import type { Scripts } from './rounds/scripts.ts';
+import type { ProcessPlan, RacePlan, RaceSettings, StartupPlan, WorkloadHostPlan } from './services.ts';
+import { isWorkloadHost, runsApplication } from './services.ts';
+import type { StatedResponse, StoreApi } from './store-api.ts';
+import { listApis } from './store-api.ts';
+
+/** The complete plan of one simulated run, built from a testcase and a seed. It is all that the simulator needs. */
+export interface Scenario {
+  /** The claim that the scenario tests. */
+  readonly title: string;
+  /** Why the claim should hold. Empty if the file does not say. */
+  readonly why: string;
+  /** Where the claim comes from, such as a paper. May be empty. */
+  readonly source: string;
+  /** Which grader scores the run, for classic (`.conf`) testcases. */
+  readonly grading: ClassicGrading | undefined;
+  /** Set for a `.conf` file, and by `checkState`: the run also fails if its nodes reach an impossible state. */
+  readonly checksState?: true | undefined;
+  /** Whether the run also measures its costly facts. Not part of a scenario file. */
+  readonly isExperiment?: true;
+  readonly seed: number;
+  /** The day or time at which wall clocks start. `getEpochMs` has the default. */
+  readonly date?: string;
+  /** Reseeds the run from some tick on, to explore what else could have happened. */
+  readonly future?: Future;
+  /** For services: all but the clients get other randomness, in the set-up too, and every clock is ahead. */
+  readonly variation?: { readonly clockMs: number };
+  /** The named set of default settings for the nodes, which `settings` overrides. */
+  readonly profile: Profile;
+  readonly settings: SettingsOverrides;
+  /** The names in `settings` that the user has written, if a swarm or the size of a `.conf` file supplies others. Not part of a scenario file. */
+  readonly statedSettings?: readonly string[];
+  readonly hosts: readonly HostPlan[];
+  /** User code that the hosts run instead of the built-in store. */
+  readonly protocol?: CustomProtocol;
+  /** Set if the hosts run services. */
+  readonly system?: ExternalSystem;
+  /** Makes an uncaught exception crash the node or process, not end the run. `restart` is the ticks until it restarts. */
+  readonly onError?: 'crash' | { readonly restart: number };
+  readonly startup?: StartupPlan;
+  readonly race?: RacePlan;
+  readonly raceSettings?: RaceSettings;
+  /** How the requests begin that need no reply. */
+  readonly blocking?: readonly string[];
+  readonly network: NetworkOptions;
+  readonly workload: WorkloadPlan | undefined;
+  /** The scheduled faults and requests, sorted by tick. Acts of the same tick run in array order. */
+  readonly acts: readonly Act[];
+  /** When all faults end, and how many ticks the cluster then has to converge. */
+  readonly heal: { readonly at: number; readonly convergeTicks: number } | undefined;
+  /** Whether `heal` is the default of a swarm of services. Not part of a scenario file. */
+  readonly hasDefaultHeal?: true;
+  /** Set if the faults of services were drawn in rounds. Not part of a scenario file. */
+  readonly roundLimits?: RoundLimits;
+  /** The first tick that is not simulated, unless final reads follow. */
+  readonly endTick: number;
+  /**
+   * How long after `endTick` the cluster may take to serve again. If set, processes that end by themselves are
+   * restarted, and the `RECOVERY_CHECKERS` judge the final reads.
+   */
+  readonly recoveryTicks?: number;
+  /** For a `.conf` file with `--loss` or `--set`, which has no `expect`: whether `--allow-lost-keys` is given. */
+  readonly allowsLostKeys?: boolean;
+  /** What the cluster does without faults. Only its `norm` is part of a scenario file. */
+  readonly baseline?: Baseline;
+  readonly responses?: readonly StatedResponse[];
+  readonly expectations: readonly Expectation[];
+  readonly finding?: FindingRecord;
+  /** Notes for the user, such as settings of a classic testcase that were ignored. */
+  readonly remarks: readonly string[];
+}
+
+/** What hosts run if it is neither the store nor a `protocol`. The parser and the runner declare what they ask of it. */
+export interface ExternalSystem {
+  /** What messages call it. */
+  readonly name: string;
+  /** Attached just before the run. */
+  readonly code?: LoadedCode;
+}
+
+export function runsBuiltInStore({ protocol, system }: Pick<Scenario, 'protocol' | 'system'>): boolean {
+  return (protocol ?? system) === undefined;
+}
+
+/** Returns the user's code that the hosts run, once it is loaded. */
+export function findCode({ protocol, system }: Scenario): LoadedCode | undefined {
+  return protocol?.program ?? system?.code;
+}
+
+/** A store that its baseline could not start gets no faults. */
+export function findScripts({ roundLimits, baseline }: Scenario): Scripts | undefined {
+  return baseline?.obstacle === undefined ? roundLimits?.scripts : undefined;
+}
+
+/** Returns a tick of the trace that the run does not go beyond. With a `startup` or final reads, only the run can tell. */
+export function getLastTick({ startup, endTick, workload }: Scenario): number {
+  return startup === undefined && !workload?.finalReads ? endTick - 1 : Number.MAX_SAFE_INTEGER;
+}
+
+/** What holds for the network throughout a run. */
+export interface NetworkOptions {
+  readonly latency: LatencyShape;
+  /** For services: peers see true addresses, and loopback is private to its host. */
+  readonly addresses?: 'real';
+  /** For services: each write arrives as one read, where its size allows, instead of as the seed decides. */
+  readonly reads?: 'whole';
+  /** For services: when a server wakes only once for the packets of a millisecond. */
+  readonly batches?: 'final-reads' | 'always';
+  /** For services: whether the seed makes some messages and processes late. */
+  readonly stalls?: boolean;
+}
+
+/** An alternative continuation of a run, with different random numbers from some tick on. */
+export interface Future {
+  /** The first tick with different random numbers. */
+  readonly from: number;
+  /** Selects the continuation. Different numbers give independent ones. */
+  readonly number: number;
+}
+
+/** The graders of classic testcases. */
+export const CLASSIC_GRADINGS = [
+  'create',
+  'read',
+  'update',
+  'delete',
+  'single-failure',
+  'multi-failure',
+  'lossy-single-failure',
+] as const;
+export type ClassicGrading = (typeof CLASSIC_GRADINGS)[number];
+
+/** A simulated machine: when it starts, and what it runs. */
+export interface HostPlan {
+  /** From 1 to N. Also the ID of the host's first node. */
+  readonly number: number;
+  readonly startTick: number;
+  /** Whether this is a seed node, which new nodes contact to join the cluster. */
+  readonly introducer: boolean;
+  /** Set if the host joins the running cluster later instead of being a founding member. */
+  readonly joins?: true;
+  /** The failure domain. Hosts in one zone are expected to fail together. */
+  readonly zone?: string;
+  /** The cluster name that the host is configured with. Defaults to the one in the settings. */
+  readonly cluster?: string;
+  /** Multiplies the host's number of tokens on the ring. Defaults to 1. */
+  readonly weight?: number;
+  /** The program that the host runs, in a scenario with `services`. */
+  readonly process?: ProcessPlan;
+  /** Set if the host provides one of Maelstrom's built-in services instead of running a node. */
+  readonly service?: ServiceName;
+}
+
+/**
+ * The settings in which a scenario differs from its profile. These are the ones that shorthands and swarms
+ * set. The store adds the others with `declare module`, and hands the parser the schema of them all.
+ */
+export interface SettingsOverrides {
+  readonly runLikeServer?: boolean;
+  readonly replicas?: number;
+  readonly quorum?: number;
+  readonly readQuorum?: number | undefined;
+  readonly writeQuorum?: number | undefined;
+  readonly tokensPerNode?: number;
+  readonly level?: Level;
+  readonly agreedRing?: boolean;
+  readonly gossipIntervalTicks?: Ticks;
+  readonly gossipFanout?: number;
+  readonly suspectAfterTicks?: Ticks;
+  readonly removeAfterTicks?: Ticks;
+}
+
+/** Whether the run begins with a set-up that is the same under every seed, and in which no fault happens. */
+export function hasSharedSetUp({ startup }: Pick<Scenario, 'startup'>): boolean {
+  return startup?.timeFrom === 'ready';
+}
+
+/** Returns the hosts that get the operations of the workload, until an action changes the members. */
+export function listTargetHosts(scenario: Scenario): readonly number[] {
+  return listPossibleTargets(scenario).filter((host) => !isStandby(scenario.hosts, host));
+}
+
+export function listPossibleTargets({ hosts, workload }: Scenario): readonly number[] {
+  const isTarget = ({ process, service }: HostPlan): boolean =>
+    process === undefined ? service === undefined : workload?.target?.includes(process.service) === true;
+  return hosts.filter(isTarget).map(({ number }) => number);
+}
+
+/** Returns the hosts of all services, without clients, standby hosts and the workload. */
+export function listServerHosts({ hosts }: Scenario): readonly number[] {
+  return hosts
+    .filter((host) => runsApplication(host) && !isWorkloadHost(host) && !isStandby(hosts, host.number))
+    .map(({ number }) => number);
+}
+
+export function findWorkloadPlan({ hosts }: Scenario): WorkloadHostPlan | undefined {
+  return hosts.flatMap(({ process }) => (process?.use === 'workload' ? [process] : []))[0];
+}
+
+export function hasAdapter(scenario: Scenario): boolean {
+  return findWorkloadPlan(scenario)?.adapter !== undefined;
+}
+
+/** Whether the store's own client sends the requests, and so may go to another host than the one that it is offered. */
+export function hasOwnClient(scenario: Scenario): boolean {
+  return hasAdapter(scenario) || findWorkloadPlan(scenario)?.cli !== undefined;
+}
+
+export function findStoreApi(scenario: Scenario): StoreApi | undefined {
+  const plan = findWorkloadPlan(scenario);
+  return listApis({ ...plan, command: plan?.cli })[0];
+}
+
+/** Whether the scenario says how operations are sent, and does not rely on the default routes. */
+export function hasOwnRequests(scenario: Scenario): boolean {
+  return hasAdapter(scenario) || findStoreApi(scenario) !== undefined;
+}
+
+/** The default routes have no conditional write, so the history must not claim one. */
+export function isSentAsPut(scenario: Scenario, kind: string): boolean {
+  return (
+    (kind === 'create' || kind === 'update') &&
+    findWorkloadPlan(scenario) !== undefined &&
+    !hasOwnRequests(scenario)
+  );
+}
+
+export function listBaselineRemarks({ baseline }: Scenario): readonly string[] {
+  return (baseline?.lines ?? []).map((line) => `baseline: ${line}`);
+}
+
+/** Whether a workload writes the keys of services, and neither it nor a scripted request deletes one. */
+export function omitsDeletes({ workload, acts }: Scenario): boolean {
+  return (
+    workload?.target !== undefined &&
+    !workload.deletes &&
+    !acts.some((act) => act.kind === 'request' && act.operation.kind === 'delete') &&
+    listWrites(workload.kind).includes('put')
+  );
+}
+
+export function adviseDeletes(scenario: Scenario): string {
+  return findStoreApi(scenario)?.delete ? ' (set deletes: true in the workload)' : '';
+}
+
+export function needsStore({ workload, acts }: Scenario): boolean {
+  return workload !== undefined || acts.some(({ kind }) => kind === 'request');
+}

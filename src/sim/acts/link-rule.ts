@@ -1,0 +1,82 @@
+import type { Tick } from '../../base/lib/numbers.ts';
+import type { Ratio } from '../../base/lib/ratio.ts';
+import type { LatencyShape } from './latency-shape.ts';
+
+/**
+ * The order in which the simulated network applies the rules of active faults to a packet.
+ *
+ * - Holds come first, so that a released packet passes through the other rules exactly once.
+ * - Partitions come next, because they need no random draw.
+ * - Loss precedes duplication and bandwidth, so that a lost packet leaves no copies and takes no queue space.
+ * - Corruption precedes duplication, so that copies are corrupt too.
+ * - Duplication precedes all delays, so that each copy is delayed independently.
+ * - Latency comes last, because it counts from when a packet leaves the bandwidth queue.
+ */
+export const RULE_STAGES = [
+  'hold',
+  'partition',
+  'loss',
+  'corrupt',
+  'duplicate',
+  'reorder',
+  'bandwidth',
+  'latency',
+] as const;
+
+export type RuleStage = (typeof RULE_STAGES)[number];
+
+/**
+ * A rule's verdict. `pass` continues with the next rule, `hold` buffers the packet, and `duplicate` continues
+ * with two copies. The remaining values drop the packet and give the reason.
+ */
+export type PacketDecision = 'pass' | 'hold' | 'duplicate' | 'loss' | 'partition' | 'queue-full';
+
+/**
+ * The metadata of a packet in flight, which rules read and modify. Rules never see the payload.
+ *
+ * The node IDs `from` and `to`, `sentAt` and `indexInTick` identify the packet and key all random choices
+ * about it. Rules must not change these, and must not keep the object, because the network reuses it.
+ */
+export interface Packet {
+  from: number;
+  to: number;
+  sentAt: Tick;
+  /** The packet's index among those sent on this link in this tick. A duplicate gets a hashed index. */
+  indexInTick: number;
+  /** The size by `TraceFormat.measureMessage`. It is set only for a rule that limits bytes. */
+  bytes: number;
+  /** Whether the packet will fail the receiver's checksum. */
+  corrupt: boolean;
+  /** The tick at which the packet leaves the sender, after any hold or bandwidth queue. */
+  leavesAt: number;
+  /** Ticks of delay added on top of the latency, for example by reordering. */
+  extraDelay: number;
+  /** Ticks in transit. */
+  latency: number;
+}
+
+/** Decides what happens to a packet, and may modify it. A rule must not depend on other rules. */
+export type PacketRule = (packet: Packet) => PacketDecision;
+
+/**
+ * What the simulator gives a fault to build its rule from: the host layout and seeded random sources. Each
+ * random value is a pure function of the seed, the fault's ID and the packet's identity.
+ */
+export interface RuleContext {
+  /** The number of hosts, which are numbered from 1. */
+  readonly hostCount: number;
+  /** Returns the number of the host on which a node runs. */
+  getHostNumber(nodeId: number): number;
+  /** Returns a predicate that selects the fraction `ratio` of packets. */
+  createSampler(ratio: Ratio): (packet: Packet) => boolean;
+  /** Returns a function that draws a delay from 1 to `maxTicks` for each packet. */
+  createDelaySource(maxTicks: number): (packet: Packet) => number;
+  /** Returns a function that draws a latency, in ticks, for each packet. */
+  createLatencySource(shape: LatencyShape): (packet: Packet) => number;
+}
+
+/** All directed links from a host in `from` to a host in `to`. An omitted side means all hosts. */
+export interface LinkSet {
+  readonly from?: readonly number[];
+  readonly to?: readonly number[];
+}
