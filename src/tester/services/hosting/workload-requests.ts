@@ -6,6 +6,7 @@ import { requestId } from '../../../base/model/ids.ts';
 import type { Operation } from '../../../base/model/operation.ts';
 import { writtenValue } from '../../../base/model/operation.ts';
 import type { LearnedResponses } from '../../../scenario/baseline.ts';
+import { Members } from '../../../scenario/members.ts';
 import {
   hasAdapter,
   hasOwnClient,
@@ -20,7 +21,6 @@ import type { ClientOperation } from '../../../sim/clients/clients-world.ts';
 import type { Route } from '../../../sim/clients/cluster-client.ts';
 import { numberSession } from '../../../sim/clients/cluster-client.ts';
 import type { LeaderWorld } from '../../../sim/clients/leader-watch.ts';
-import { Members } from '../../../sim/clients/members.ts';
 import { RequestQueue } from '../../../sim/clients/request-queue.ts';
 import type { ServingNode } from '../../../sim/clients/serving-node.ts';
 import type { WatchRequest } from '../../../sim/clients/watchers.ts';

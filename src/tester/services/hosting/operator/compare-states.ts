@@ -6,9 +6,9 @@
 import { hashText } from '../../../../base/lib/hash.ts';
 import type { Script } from '../../../../base/lib/script.ts';
 import { mapTogether, sleep } from '../../../../base/lib/script.ts';
+import type { Members } from '../../../../scenario/members.ts';
 import type { ServiceHost, StateGoal } from '../../../../scenario/services.ts';
 import { groupStateHosts } from '../../../../scenario/state-groups.ts';
-import type { Members } from '../../../../sim/clients/members.ts';
 import type { StateNote } from '../../../../sim/trace/kinds.ts';
 import { isRunning } from '../../../../sim/world/host.ts';
 import { decodeUtf8 } from '../../traffic/values.ts';

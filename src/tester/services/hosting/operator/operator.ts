@@ -10,12 +10,12 @@ import {
   LEAVE,
 } from '../../../../scenario/actions.ts';
 import type { HostNames } from '../../../../scenario/addresses.ts';
+import type { Members } from '../../../../scenario/members.ts';
 import { isUnchecked } from '../../../../scenario/promises.ts';
 import { DEFAULT_RECOVERY_TICKS } from '../../../../scenario/rounds/failover.ts';
 import type { Scenario } from '../../../../scenario/scenario.ts';
 import type { ActionPlan } from '../../../../scenario/services.ts';
 import { runsApplication, type StateGoal } from '../../../../scenario/services.ts';
-import type { Members } from '../../../../sim/clients/members.ts';
 import type { CommonNote, Membership } from '../../../../sim/trace/kinds.ts';
 import type { Recorder } from '../../../../sim/trace/recorder.ts';
 import { getRequestInterval } from '../../../../sim/workloads/workload-plan.ts';

@@ -1,12 +1,12 @@
 /** Which hosts belong to a cluster whose members change. */
 
-import { isStandby } from '../../scenario/actions.ts';
-import type { Norm } from '../../scenario/baseline.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
-import { listPossibleTargets, listTargetHosts } from '../../scenario/scenario.ts';
-import type { RareEvent } from '../trace/event.ts';
-import type { Membership } from '../trace/kinds.ts';
-import { hostNumber } from '../world/node-ids.ts';
+import type { RareEvent } from '../sim/trace/event.ts';
+import type { Membership } from '../sim/trace/kinds.ts';
+import { hostNumber } from '../sim/world/node-ids.ts';
+import { isStandby } from './actions.ts';
+import type { Norm } from './baseline.ts';
+import type { Scenario } from './scenario.ts';
+import { listPossibleTargets, listTargetHosts } from './scenario.ts';
 
 export class Members {
   readonly #scenario: Scenario;
