@@ -1,9 +1,6 @@
 import type { Level } from '../base/model/operation.ts';
-import type { Profile } from '../base/model/profile.ts';
 import type { Ticks } from '../base/model/time.ts';
-import type { Act } from '../sim/acts/act.ts';
-import type { LatencyShape } from '../sim/acts/latency-shape.ts';
-import type { WorkloadPlan } from '../sim/workloads/workload-plan.ts';
+import type { Plan, PlannedHost, PlannedNetwork } from '../sim/plan.ts';
 import { listWrites } from '../sim/workloads/workload-plan.ts';
 import { isStandby } from './actions.ts';
 import type { Baseline } from './baseline.ts';
@@ -18,8 +15,8 @@ import { isWorkloadHost, runsApplication } from './services.ts';
 import type { StatedResponse, StoreApi } from './store-api.ts';
 import { listApis } from './store-api.ts';
 
-/** The complete plan of one simulated run, built from a testcase and a seed. It is all that the simulator needs. */
-export interface Scenario {
+/** The complete plan of one simulated run, built from a testcase and a seed. It is all that a run needs. */
+export interface Scenario extends Plan {
   /** The claim that the scenario tests. */
   readonly title: string;
   /** Why the claim should hold. Empty if the file does not say. */
@@ -32,15 +29,10 @@ export interface Scenario {
   readonly checksState?: true | undefined;
   /** Whether the run also measures its costly facts. Not part of a scenario file. */
   readonly isExperiment?: true;
-  readonly seed: number;
   /** The day or time at which wall clocks start. `getEpochMs` has the default. */
   readonly date?: string;
-  /** Reseeds the run from some tick on, to explore what else could have happened. */
-  readonly future?: Future;
   /** For services: all but the clients get other randomness, in the set-up too, and every clock is ahead. */
   readonly variation?: { readonly clockMs: number };
-  /** The named set of default settings for the nodes, which `settings` overrides. */
-  readonly profile: Profile;
   readonly settings: SettingsOverrides;
   /** The names in `settings` that the user has written, if a swarm or the size of a `.conf` file supplies others. Not part of a scenario file. */
   readonly statedSettings?: readonly string[];
@@ -57,17 +49,10 @@ export interface Scenario {
   /** How the requests begin that need no reply. */
   readonly blocking?: readonly string[];
   readonly network: NetworkOptions;
-  readonly workload: WorkloadPlan | undefined;
-  /** The scheduled faults and requests, sorted by tick. Acts of the same tick run in array order. */
-  readonly acts: readonly Act[];
-  /** When all faults end, and how many ticks the cluster then has to converge. */
-  readonly heal: { readonly at: number; readonly convergeTicks: number } | undefined;
   /** Whether `heal` is the default of a swarm of services. Not part of a scenario file. */
   readonly hasDefaultHeal?: true;
   /** Set if the faults of services were drawn in rounds. Not part of a scenario file. */
   readonly roundLimits?: RoundLimits;
-  /** The first tick that is not simulated, unless final reads follow. */
-  readonly endTick: number;
   /**
    * How long after `endTick` the cluster may take to serve again. If set, processes that end by themselves are
    * restarted, and the `RECOVERY_CHECKERS` judge the final reads.
@@ -112,8 +97,7 @@ export function getLastTick({ startup, endTick, workload }: Scenario): number {
 }
 
 /** What holds for the network throughout a run. */
-export interface NetworkOptions {
-  readonly latency: LatencyShape;
+export interface NetworkOptions extends PlannedNetwork {
   /** For services: peers see true addresses, and loopback is private to its host. */
   readonly addresses?: 'real';
   /** For services: each write arrives as one read, where its size allows, instead of as the seed decides. */
@@ -122,14 +106,6 @@ export interface NetworkOptions {
   readonly batches?: 'final-reads' | 'always';
   /** For services: whether the seed makes some messages and processes late. */
   readonly stalls?: boolean;
-}
-
-/** An alternative continuation of a run, with different random numbers from some tick on. */
-export interface Future {
-  /** The first tick with different random numbers. */
-  readonly from: number;
-  /** Selects the continuation. Different numbers give independent ones. */
-  readonly number: number;
 }
 
 /** The graders of classic testcases. */
@@ -145,18 +121,13 @@ export const CLASSIC_GRADINGS = [
 export type ClassicGrading = (typeof CLASSIC_GRADINGS)[number];
 
 /** A simulated machine: when it starts, and what it runs. */
-export interface HostPlan {
-  /** From 1 to N. Also the ID of the host's first node. */
-  readonly number: number;
-  readonly startTick: number;
+export interface HostPlan extends PlannedHost {
   /** Whether this is a seed node, which new nodes contact to join the cluster. */
   readonly introducer: boolean;
   /** Set if the host joins the running cluster later instead of being a founding member. */
   readonly joins?: true;
   /** The failure domain. Hosts in one zone are expected to fail together. */
   readonly zone?: string;
-  /** The cluster name that the host is configured with. Defaults to the one in the settings. */
-  readonly cluster?: string;
   /** Multiplies the host's number of tokens on the ring. Defaults to 1. */
   readonly weight?: number;
   /** The program that the host runs, in a scenario with `services`. */

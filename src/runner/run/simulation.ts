@@ -1,13 +1,16 @@
-import { findCode, type Scenario } from '../../scenario/scenario.ts';
+import { findCode, hasSharedSetUp, type Scenario } from '../../scenario/scenario.ts';
+import { isWorkloadHost } from '../../scenario/services.ts';
 import type { ServingNode } from '../../sim/clients/serving-node.ts';
+import type { SimulationPlan } from '../../sim/plan.ts';
 import { LossMeter } from '../../sim/trace/loss-meter.ts';
 import type { Recorder } from '../../sim/trace/recorder.ts';
 import { Simulation } from '../../sim/world/simulation.ts';
-import type { Improviser, Played, SimulationOptions } from '../../sim/world/simulation-options.ts';
+import type { SimulationOptions } from '../../sim/world/simulation-options.ts';
 import type { World } from '../../sim/world/world.ts';
 import { listSilenceTicks } from '../../store/simulated/detector-limits.ts';
 import { simulateWithTimeLimit } from '../../systems/protocol/time-limit.ts';
 import { findSystem } from './built-in-systems.ts';
+import type { Improviser, Played } from './improviser.ts';
 import { createRecorder } from './trace.ts';
 
 /**
@@ -24,11 +27,21 @@ export function openSimulation(
   if (scenario.expectations.some(({ checker }) => checker === 'detector-accuracy'))
     recorder.lossMeter = new LossMeter(listSilenceTicks(scenario));
   return new Simulation<ServingNode>(
-    scenario,
+    toSimulationPlan(scenario),
     recorder,
     (world) => findSystem(scenario).createHosting({ scenario, world, recorder, options }),
     improviser ? { ...options, improvise: improviser.improvise } : options,
   );
+}
+
+function toSimulationPlan(scenario: Scenario): SimulationPlan {
+  return {
+    ...scenario,
+    hasSharedSetUp: hasSharedSetUp(scenario),
+    endsWithClients: scenario.startup?.endsWithClients === true,
+    recordsFinalState: scenario.expectations.length > 0 || scenario.recoveryTicks !== undefined,
+    workloadHosts: scenario.hosts.filter(isWorkloadHost).map(({ number }) => number),
+  };
 }
 
 function createImproviser(scenario: Scenario, options: SimulationOptions): Improviser | undefined {

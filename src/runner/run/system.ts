@@ -7,9 +7,10 @@ import type { ServingNode } from '../../sim/clients/serving-node.ts';
 import type { Wording } from '../../sim/trace/format/wording.ts';
 import type { Recorder } from '../../sim/trace/recorder.ts';
 import type { Hosting } from '../../sim/world/hosting.ts';
-import type { Improviser, SimulationOptions } from '../../sim/world/simulation-options.ts';
+import type { SimulationOptions } from '../../sim/world/simulation-options.ts';
 import type { World } from '../../sim/world/world.ts';
 import type { CHECKER_FUNCTIONS } from './checker-table.ts';
+import type { Improviser } from './improviser.ts';
 import type { listCaveats } from './list-caveats.ts';
 
 /** A run that is about to begin. Its world will hold only the nodes that the system boots. */

@@ -1,6 +1,7 @@
 /** Generates the client requests and network partitions of a Maelstrom test (Jepsen's workbench) from the seed. */
 import { Dice, openStream } from '../../base/lib/random.ts';
 import type { Act, UnnumberedAct } from '../../sim/acts/act.ts';
+import type { CallBody } from '../../sim/workloads/workload.ts';
 import { CALL_TIMEOUT_TICKS } from '../faults/compound/call.ts';
 import { drawPartitionShape, SHAPE_NAMES } from '../faults/compound/partition-shapes.ts';
 import { shuffle } from '../faults/expansion/choose-hosts.ts';
@@ -8,7 +9,7 @@ import { createFaultActs, type ExpansionContext, numberActs } from '../faults/ex
 import { estimateMaxLatency } from '../faults/links/latency.ts';
 import type { MaelstromFields } from '../file/maelstrom-fields.ts';
 import type { ScenarioFile } from '../file/scenario-fields.ts';
-import type { CallBody, WorkloadParameters } from '../maelstrom/call-workload.ts';
+import type { WorkloadParameters } from '../maelstrom/call-workload.ts';
 import { listNodeNames } from '../maelstrom/node-names.ts';
 import { WORKLOADS } from '../maelstrom/workloads.ts';
 

@@ -2,8 +2,8 @@
  * The names and types of the client workloads of Maelstrom, Jepsen's workbench for distributed systems. A
  * "call" is a client's request to a Maelstrom program, as opposed to a request to the built-in store.
  */
-import type { Json } from '../../base/lib/json.ts';
 import type { Dice } from '../../base/lib/random.ts';
+import type { CallBody } from '../../sim/workloads/workload.ts';
 
 /** Source: doc/workloads.md in jepsen-io/maelstrom. */
 export const WORKLOAD_NAMES = [
@@ -20,9 +20,6 @@ export const WORKLOAD_NAMES = [
 ] as const;
 
 export type WorkloadName = (typeof WORKLOAD_NAMES)[number];
-
-/** The body of a call, without its message ID. */
-export type CallBody = { readonly type: string } & { readonly [name: string]: Json };
 
 /** The parameters from which a workload generates its calls. */
 export interface WorkloadParameters {

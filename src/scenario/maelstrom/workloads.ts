@@ -1,6 +1,7 @@
 /** Generates the client requests for each workload of Maelstrom, Jepsen's workbench for distributed systems. */
 import type { Dice } from '../../base/lib/random.ts';
-import type { CallBody, CallWorkload, WorkloadName, WorkloadParameters } from './call-workload.ts';
+import type { CallBody } from '../../sim/workloads/workload.ts';
+import type { CallWorkload, WorkloadName, WorkloadParameters } from './call-workload.ts';
 import { createTopology } from './topology.ts';
 
 const READ: CallBody = { type: 'read' };

@@ -2,7 +2,7 @@ import { must } from '../../base/lib/assert.ts';
 import { Dice } from '../../base/lib/random.ts';
 import { runScript, type Script, sleep } from '../../base/lib/script.ts';
 import type { AtomicKind, AtomicRequest, AtomicResult } from '../../base/model/transaction.ts';
-import { listPossibleTargets, type Scenario } from '../../scenario/scenario.ts';
+import type { Plan } from '../plan.ts';
 import type { AdapterFunction } from '../workloads/adapter-function.ts';
 import type { CallOutcome, Turn } from '../workloads/workload.ts';
 import { FIRST_BURST_ID, findAtomicWorkload } from '../workloads/workload-plan.ts';
@@ -103,17 +103,18 @@ function createTurn(
  * Starts the clients of a workload that makes calls. Each plays one turn after the other, until the workload's
  * operations or its time are used up.
  * @param origin the tick from which the scenario counts
+ * @param hosts those that may get calls at some time in the run
  */
 export function startAtomicClients(
-  scenario: Scenario,
+  scenario: Plan,
   world: AtomicClientsWorld,
   random: RandomStreams,
   origin = 0,
+  hosts: readonly number[] = scenario.hosts.map(({ number }) => number),
 ): ClusterClient {
   const plan = must(scenario.workload, 'a workload');
   const workload = must(findAtomicWorkload(plan.kind), 'the calls of the workload', plan.kind);
   const { loop } = plan;
-  const hosts = listPossibleTargets(scenario);
   const stream = random.openStream('clients');
   const lastTick = origin + getLastOperationTick(scenario);
   let turnCount = 0;

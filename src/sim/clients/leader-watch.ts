@@ -1,7 +1,7 @@
 /** Finds the host that a fault with `leader` hits. */
 import type { Tick } from '../../base/model/time.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
 import type { Act } from '../acts/act.ts';
+import type { Plan } from '../plan.ts';
 import type { Recorder } from '../trace/recorder.ts';
 import type { World } from '../world/world.ts';
 import type { ServingNode } from './serving-node.ts';
@@ -41,7 +41,7 @@ export class LeaderWatch {
 
   /** Create it at the scenario's tick 0. */
   constructor(
-    { acts, endTick, workload }: Scenario,
+    { acts, endTick, workload }: Plan,
     world: World<ServingNode>,
     clients: LeaderWorld,
     recorder: Recorder,

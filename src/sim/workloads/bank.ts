@@ -1,11 +1,10 @@
 import type { Script } from '../../base/lib/script.ts';
 import { toTexts } from '../../base/model/key-effect.ts';
 import type { AtomicResult, RevisedValue } from '../../base/model/transaction.ts';
-import type { CallBody } from '../../scenario/maelstrom/call-workload.ts';
 import { type Reject, requireTrue, toNumbers } from './adapter-function.ts';
 import { drawKeys, isOnceTurn, isReadTurn, nameNewKey } from './draws.ts';
 import { parse, readEach, readKeys, toFailure, transact } from './transactions.ts';
-import type { AtomicWorkload, CallOutcome, Turn, WorkloadSettings } from './workload.ts';
+import type { AtomicWorkload, CallBody, CallOutcome, Turn, WorkloadSettings } from './workload.ts';
 
 /** What each account holds at the start. */
 export const INITIAL_BALANCE = 10;

@@ -5,8 +5,6 @@ import type { Ratio } from '../../base/lib/ratio.ts';
 import type { Script } from '../../base/lib/script.ts';
 import type { KeyEffect } from '../../base/model/key-effect.ts';
 import type { AtomicKind, AtomicRequest, AtomicResult } from '../../base/model/transaction.ts';
-import type { CheckerName } from '../../scenario/expectation.ts';
-import type { CallBody } from '../../scenario/maelstrom/call-workload.ts';
 import type { AdapterFunction } from './adapter-function.ts';
 
 export type Workload = KeyWorkload | AtomicWorkload;
@@ -37,7 +35,7 @@ export interface KeyTurn {
 export interface AtomicWorkload {
   readonly summary: string;
   /** Judges the calls of every run. */
-  readonly checker: CheckerName;
+  readonly checker: 'txn-list-append' | 'bank' | 'fenced-lock' | 'set' | 'queue';
   /** Whether that checker looks for lost elements, so that final reads must wait for a replica that lags. */
   readonly findsLosses?: boolean;
   /** Whether each of its calls has a script for the built-in store. */
@@ -55,6 +53,9 @@ export interface AtomicWorkload {
 }
 
 type Fields = { readonly [name: string]: Json };
+
+/** The body of a call, without its message ID. */
+export type CallBody = { readonly type: string } & { readonly [name: string]: Json };
 
 /** The end of a call: the fields of its reply, or that it did not happen, or that nobody knows. */
 export type CallOutcome = Fields | 'failed' | 'unknown';

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../base/lib/numbers.ts';
-import type { HostPlan } from '../../scenario/scenario.ts';
+import type { PlannedHost } from '../plan.ts';
 import { HostClock } from './clock.ts';
 import { HostDisk } from './disk/host-disk.ts';
 import type { QueuedEvent } from './event-heap.ts';
@@ -62,14 +62,14 @@ export function isRunning({ state }: Host): boolean {
  */
 export function createHost<Node extends HostedNode>(
   random: RandomStreams,
-  plan: HostPlan,
+  { number, cluster }: PlannedHost,
+  workloadHosts: readonly number[],
   diskLatency: number,
   maxBackupAgeTicks: number,
 ): Host<Node> {
-  const { number, cluster } = plan;
   return {
     number,
-    runsWorkload: plan.process?.use === 'workload',
+    runsWorkload: workloadHosts.includes(number),
     state: 'waiting',
     node: undefined,
     nodeId: firstNodeId(number),

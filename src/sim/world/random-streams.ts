@@ -1,5 +1,5 @@
 import { openStream as openSeededStream, type RandomStream } from '../../base/lib/random.ts';
-import type { Future } from '../../scenario/scenario.ts';
+import type { Future } from '../plan.ts';
 
 interface OpenStream {
   readonly name: string;

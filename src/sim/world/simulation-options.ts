@@ -1,7 +1,5 @@
-import type { Scenario } from '../../scenario/scenario.ts';
 import type { Act } from '../acts/act.ts';
 import type { Survey } from '../acts/aimed-fault.ts';
-import type { Recorder } from '../trace/recorder.ts';
 
 /** How a tool runs a scenario. None of this is part of the scenario, or saved with it. */
 export interface SimulationOptions {
@@ -24,18 +22,6 @@ export interface SimulationOptions {
   /** For a run whose trace and digest nobody reads. Its course is the same. */
   readonly omitsPacketText?: boolean;
   readonly masks?: SecretMasks;
-}
-
-/** Chooses acts while the run goes on. */
-export interface Improviser extends Required<Pick<SimulationOptions, 'improvise'>> {
-  observe(recorder: Recorder): void;
-  readonly played: Played;
-}
-
-/** What a run has played. An `Improviser` adds what it has seen, with `declare module`. */
-export interface Played {
-  /** It lists all acts, and repeats the run without any improviser. */
-  readonly scenario: Scenario;
 }
 
 export interface LeaderFinder {

@@ -1,6 +1,6 @@
-import type { CallBody } from '../../scenario/maelstrom/call-workload.ts';
 import type { ProgramCall } from '../../sim/acts/act.ts';
 import type { Recorder } from '../../sim/trace/recorder.ts';
+import type { CallBody } from '../../sim/workloads/workload.ts';
 import type { Host } from '../../sim/world/host.ts';
 import type { World } from '../../sim/world/world.ts';
 import { type Conversation, KafkaClient } from './conversation.ts';

@@ -1,4 +1,4 @@
-import type { CallBody } from '../../scenario/maelstrom/call-workload.ts';
+import type { CallBody } from '../../sim/workloads/workload.ts';
 import type { MessageBody } from './maelstrom-protocol.ts';
 
 /**

@@ -1,12 +1,13 @@
 /** Plays the scripts of a run. Each choice becomes an ordinary act, so a scenario that lists the acts has the same digest. */
 
 import { must } from '../../base/lib/assert.ts';
+import type { Improviser, Played } from '../../runner/run/improviser.ts';
 import type { CrashPoint, RareWork, Scripts } from '../../scenario/rounds/scripts.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { findScripts } from '../../scenario/scenario.ts';
 import type { Act } from '../../sim/acts/act.ts';
 import type { Recorder } from '../../sim/trace/recorder.ts';
-import type { Improviser, LeaderFinder, Played, SecretMasks } from '../../sim/world/simulation-options.ts';
+import type { LeaderFinder, SecretMasks } from '../../sim/world/simulation-options.ts';
 import { ActLog } from './act-log.ts';
 import { ExtraClient } from './client.ts';
 import { Context, type Ticks } from './context.ts';
@@ -16,7 +17,7 @@ import type { Moment } from './moments.ts';
 import { Nemesis, type Outage } from './nemesis.ts';
 import { startScripts } from './start-scripts.ts';
 
-declare module '../../sim/world/simulation-options.ts' {
+declare module '../../runner/run/improviser.ts' {
   interface Played {
     readonly outages?: readonly Outage[];
     /** The kinds of moments at which a fault could have been aimed. */

@@ -1,5 +1,6 @@
 import { createQueue, planFinalReads, startWorkload } from '../../runner/run/connect-clients.ts';
 import type { NewRun } from '../../runner/run/system.ts';
+import { listPossibleTargets } from '../../scenario/scenario.ts';
 import { startAtomicClients } from '../../sim/clients/atomic-clients.ts';
 import type { RequestQueue } from '../../sim/clients/request-queue.ts';
 import { isAtomicKind } from '../../sim/workloads/workload-plan.ts';
@@ -34,7 +35,13 @@ function startClients(run: NewRun, queue: RequestQueue): void {
   const { scenario, world } = run;
   const isTargeted = queue instanceof WorkloadRequests;
   if (isTargeted && scenario.workload && isAtomicKind(scenario.workload.kind))
-    queue.clusterClient = startAtomicClients(scenario, queue, world.random, world.now);
+    queue.clusterClient = startAtomicClients(
+      scenario,
+      queue,
+      world.random,
+      world.now,
+      listPossibleTargets(scenario),
+    );
   // A load that lasts as long as the faults has nothing to make up for, and keeps its rhythm.
   const waitsForHost = scenario.recoveryTicks === undefined;
   startWorkload(run, queue, isTargeted ? { hosts: queue.targets, waitsForHost } : undefined);

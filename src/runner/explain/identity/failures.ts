@@ -2,9 +2,9 @@
 
 import { type InvariantError, must } from '../../../base/lib/assert.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
-import type { Played } from '../../../sim/world/simulation-options.ts';
 import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
 import { describeProcess, type FailureIdentity, formatFingerprint } from '../../run/failure-identity.ts';
+import type { Played } from '../../run/improviser.ts';
 import type { JudgedRow } from '../../run/judge.ts';
 import { playRun, type RunVerdicts } from '../../run/judge-run.ts';
 import { runUntilFailure } from '../../run/run-until-failure.ts';
