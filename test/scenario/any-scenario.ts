@@ -9,8 +9,8 @@ import type { Scenario } from '../../src/scenario/scenario.ts';
 import type { Act, Action } from '../../src/sim/acts/act.ts';
 import type { HostSelector } from '../../src/sim/acts/host-selector.ts';
 import type { LatencyShape } from '../../src/sim/acts/latency-shape.ts';
-import type { LinkSet } from '../../src/sim/acts/link-rule.ts';
 import type { WorkloadPlan } from '../../src/sim/workloads/workload-plan.ts';
+import type { LinkSet } from '../../src/sim/world/network/link-rule.ts';
 
 const HEAL = 5000;
 const text = (most: number) =>

@@ -1,6 +1,6 @@
-import { endsFaultOf, isFaultEnding } from '../../scenario/faults/end-acts.ts';
 import { getHostFault } from '../../scenario/faults/host-faults.ts';
 import type { Act, Action } from '../../sim/acts/act.ts';
+import { endsFaultOf, isFaultEnding } from '../../sim/acts/end-acts.ts';
 import type { HostSelector } from '../../sim/acts/host-selector.ts';
 
 export interface Repetition {

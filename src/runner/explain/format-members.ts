@@ -1,8 +1,8 @@
 import { formatCount, joinWithAnd } from '../../base/lib/words.ts';
 import { type NodeId, nodeId } from '../../base/model/ids.ts';
 import type { DropReason, TraceEvent } from '../../sim/trace/event.ts';
-import { formatDrop } from '../../sim/trace/format/event.ts';
 import { nodeName } from '../../sim/trace/format/name.ts';
+import { formatDrop } from '../../sim/trace/format-event.ts';
 import { findNewestHeartbeat } from '../../store/format/membership-json.ts';
 import type { HeartbeatList } from '../../store/node/core/membership/heartbeat-list.ts';
 import { isMemberNote } from './focus.ts';

@@ -3,9 +3,9 @@ import type { NodeId } from '../../base/model/ids.ts';
 import type { StoredRecord } from '../../base/model/record.ts';
 import { compareVersion } from '../../base/model/version.ts';
 import { addToList } from '../../check/collections.ts';
-import { formatDrop } from '../../sim/trace/format/event.ts';
 import { formatValue, nodeName } from '../../sim/trace/format/name.ts';
 import type { Wording } from '../../sim/trace/format/wording.ts';
+import { formatDrop } from '../../sim/trace/format-event.ts';
 import {
   draftLossLine,
   draftLostReplyLines,

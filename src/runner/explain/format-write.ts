@@ -1,7 +1,7 @@
-import { formatDrop } from '../../sim/trace/format/event.ts';
 import { nodeName } from '../../sim/trace/format/name.ts';
 import { formatOperation } from '../../sim/trace/format/operation.ts';
 import type { Wording } from '../../sim/trace/format/wording.ts';
+import { formatDrop } from '../../sim/trace/format-event.ts';
 import type { Durability } from './format-replica.ts';
 import { draftRefusedBallotLines, draftReplicaLine, formatRequestName } from './format-replica.ts';
 import { draftLaterPhaseLines, formatFirstPhase } from './format-replica-requests.ts';

@@ -1,7 +1,7 @@
 /** Records and formats the events of a run, whichever system its hosts run. */
 import type { TraceEvent } from '../../sim/trace/event.ts';
-import { formatEvent } from '../../sim/trace/format/event.ts';
 import { NODE_WORDING } from '../../sim/trace/format/wording.ts';
+import { formatEvent } from '../../sim/trace/format-event.ts';
 import { formatEventLine } from '../../sim/trace/ndjson.ts';
 import { Recorder, type RecorderOptions } from '../../sim/trace/recorder.ts';
 import type { TraceFormat } from '../../sim/trace/trace-format.ts';

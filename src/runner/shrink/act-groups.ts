@@ -3,10 +3,10 @@
  * removed together with the act that ends it.
  */
 
-import { endsFaultOf } from '../../scenario/faults/end-acts.ts';
 import { isTopology } from '../../scenario/maelstrom/topology.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { Act } from '../../sim/acts/act.ts';
+import { endsFaultOf } from '../../sim/acts/end-acts.ts';
 import { changeHosts, listHosts } from './act-hosts.ts';
 import { ddmin, ddminInPasses } from './ddmin.ts';
 import type { ShrinkSearch } from './search.ts';

@@ -6,11 +6,11 @@
 
 import { QUORUM_SETTINGS } from '../../base/model/quorums.ts';
 import type { Act } from '../../sim/acts/act.ts';
+import { isFaultEnding } from '../../sim/acts/end-acts.ts';
 import { listWrites } from '../../sim/workloads/workload-plan.ts';
 import { type ExpandedEntry, expandActs, expandEntries } from '../expand/acts.ts';
 import { planSchedule, type Schedule } from '../expand/schedule.ts';
 import { planWorkload } from '../expand/workload.ts';
-import { isFaultEnding } from '../faults/end-acts.ts';
 import { ENTRY_TYPES } from '../faults/entry-types.ts';
 import { type ExpansionContext, NUMBERS_PER_ENTRY } from '../faults/expansion/expansion.ts';
 import { findPlace, type PositionTree } from '../fields/positions.ts';

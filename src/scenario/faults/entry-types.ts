@@ -6,7 +6,7 @@
 import { must } from '../../base/lib/assert.ts';
 import { mapValues } from '../../base/lib/json.ts';
 import type { UnnumberedAct } from '../../sim/acts/act.ts';
-import type { LinkSet } from '../../sim/acts/link-rule.ts';
+import type { LinkSet } from '../../sim/world/network/link-rule.ts';
 import type { FieldKit, FieldValues } from '../fields/field-kit.ts';
 import type { FieldSchemas } from '../fields/schema-builders.ts';
 import { aim } from './compound/aimed.ts';

@@ -1,8 +1,8 @@
 /** Formatting functions shared by the human-readable descriptions of faults. */
 
 import type { HostSelector } from '../../sim/acts/host-selector.ts';
-import type { LinkSet } from '../../sim/acts/link-rule.ts';
 import type { Wording } from '../../sim/trace/format/wording.ts';
+import type { LinkSet } from '../../sim/world/network/link-rule.ts';
 
 /** Formats a set of links: `from n1 to n2 and n3`, or `everywhere` for all links. */
 export function formatLinks({ from, to }: LinkSet, wording: Wording): string {

@@ -1,5 +1,5 @@
 import { must } from '../../base/lib/assert.ts';
-import type { LinkSet } from '../../sim/acts/link-rule.ts';
+import type { LinkSet } from '../../sim/world/network/link-rule.ts';
 import { bandwidth } from './links/bandwidth.ts';
 import { clog } from './links/clog.ts';
 import { corrupt } from './links/corrupt.ts';

@@ -1,11 +1,11 @@
 /** Converts acts (a scenario's scheduled steps) back to the entries of `faults` in a scenario file. */
 
 import type { Act } from '../../sim/acts/act.ts';
+import { endsFaultOf } from '../../sim/acts/end-acts.ts';
 import type { HostSelector } from '../../sim/acts/host-selector.ts';
 import { toAimFields } from '../faults/compound/aimed.ts';
 import { toCallFields } from '../faults/compound/call.ts';
 import { toOperationFields } from '../faults/compound/operation.ts';
-import { endsFaultOf } from '../faults/end-acts.ts';
 import { NUMBERS_PER_ENTRY } from '../faults/expansion/expansion.ts';
 import { getHostFault } from '../faults/host-faults.ts';
 import { toCrashPointFields } from '../faults/hosts/crash-point.ts';

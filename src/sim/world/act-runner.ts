@@ -1,9 +1,9 @@
 import { must } from '../../base/lib/assert.ts';
 import { draw, type RandomStream, scale } from '../../base/lib/random.ts';
-import { isFaultEnding } from '../../scenario/faults/end-acts.ts';
 import { formatSelector } from '../../scenario/faults/format-fault.ts';
 import { getHostFault } from '../../scenario/faults/host-faults.ts';
 import type { Act, CrashAtAct, RingChangeCommand } from '../acts/act.ts';
+import { isFaultEnding } from '../acts/end-acts.ts';
 import type { HostSelector } from '../acts/host-selector.ts';
 import type { Recorder } from '../trace/recorder.ts';
 import type { Host } from './host.ts';

@@ -1,6 +1,6 @@
 import { assert } from '../../../base/lib/assert.ts';
 import { Queue } from '../../../base/lib/queue.ts';
-import type { LinkSet, PacketRule } from '../../../sim/acts/link-rule.ts';
+import type { LinkSet, PacketRule } from '../../../sim/world/network/link-rule.ts';
 import { formatLinks } from '../format-fault.ts';
 import { defineLinkFault } from './link-fault.ts';
 

@@ -1,4 +1,4 @@
-import type { LinkSet } from '../../../sim/acts/link-rule.ts';
+import type { LinkSet } from '../../../sim/world/network/link-rule.ts';
 import { formatLinks } from '../format-fault.ts';
 import { defineLinkFault } from './link-fault.ts';
 

@@ -1,7 +1,7 @@
 import { formatPercent } from '../../../base/lib/ratio.ts';
 import type { LatencyShape, Span } from '../../../sim/acts/latency-shape.ts';
-import type { LinkSet } from '../../../sim/acts/link-rule.ts';
 import type { Wording } from '../../../sim/trace/format/wording.ts';
+import type { LinkSet } from '../../../sim/world/network/link-rule.ts';
 import { formatRatio } from '../../fields/exact-ratio.ts';
 import { drawDelayTicks, type FaultGenerator } from '../draw/fault-generator.ts';
 import { formatLinks } from '../format-fault.ts';

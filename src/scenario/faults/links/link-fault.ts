@@ -1,8 +1,8 @@
 /** The interfaces that network fault definitions implement, and functions that those definitions share. */
 import { formatPercent, type Ratio } from '../../../base/lib/ratio.ts';
 import type { LatencyShape } from '../../../sim/acts/latency-shape.ts';
-import type { LinkSet, PacketRule, RuleContext, RuleStage } from '../../../sim/acts/link-rule.ts';
 import type { Wording } from '../../../sim/trace/format/wording.ts';
+import type { LinkSet, PacketRule, RuleContext, RuleStage } from '../../../sim/world/network/link-rule.ts';
 import type { FieldKit, FieldValues } from '../../fields/field-kit.ts';
 import type { FixedHosts } from '../../fields/hosts.ts';
 import type { FieldSchemas } from '../../fields/schema-builders.ts';

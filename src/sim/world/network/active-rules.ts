@@ -1,11 +1,11 @@
 import { assert } from '../../../base/lib/assert.ts';
 import { draw, scale } from '../../../base/lib/random.ts';
 import { getLinkFault, type LinkFault } from '../../../scenario/faults/link-faults.ts';
-import type { PacketRule, RuleContext, RuleStage } from '../../acts/link-rule.ts';
-import { RULE_STAGES } from '../../acts/link-rule.ts';
 import { hostNumber } from '../node-ids.ts';
 import type { RandomStreams } from '../random-streams.ts';
 import { createLatencySource } from './latency-shape.ts';
+import type { PacketRule, RuleContext, RuleStage } from './link-rule.ts';
+import { RULE_STAGES } from './link-rule.ts';
 import { RandomShare } from './random-share.ts';
 
 /** The fault ID of the network's built-in rules (base loss and latency), which are never removed. */

@@ -1,9 +1,9 @@
 import { assert, unreachable } from '../../../base/lib/assert.ts';
 import { draw, type RandomStream, scale } from '../../../base/lib/random.ts';
 import type { LatencyShape } from '../../acts/latency-shape.ts';
-import type { Packet } from '../../acts/link-rule.ts';
 import type { RandomStreams } from '../random-streams.ts';
 import { EXPONENTIAL_EDGES, EXPONENTIAL_UNIT } from './exponential-table.ts';
+import type { Packet } from './link-rule.ts';
 import { RandomShare } from './random-share.ts';
 
 /** Returns the latency of a packet in ticks, at least 1. It depends only on the packet's identity. */

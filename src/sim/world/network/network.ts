@@ -4,13 +4,13 @@ import type { Tick } from '../../../base/lib/numbers.ts';
 import { NEVER, type Ratio } from '../../../base/lib/ratio.ts';
 import type { LinkFault } from '../../../scenario/faults/link-faults.ts';
 import type { LatencyShape } from '../../acts/latency-shape.ts';
-import type { Packet } from '../../acts/link-rule.ts';
 import type { DropReason } from '../../trace/event.ts';
 import type { AnyMessage } from '../../trace/kinds.ts';
 import type { RandomStreams } from '../random-streams.ts';
 import { ActiveRules, createLinkRule, PERMANENT } from './active-rules.ts';
 import { createLatencySource, type LatencySource } from './latency-shape.ts';
 import { LinkCounter } from './link-counter.ts';
+import type { Packet } from './link-rule.ts';
 import { RandomShare } from './random-share.ts';
 
 /** Callbacks through which `Network` reports the fate of each packet. `from` and `to` are node IDs. */

@@ -1,6 +1,6 @@
 import { draw, type RandomStream } from '../../../base/lib/random.ts';
 import { type Ratio, threshold } from '../../../base/lib/ratio.ts';
-import type { Packet } from '../../acts/link-rule.ts';
+import type { Packet } from './link-rule.ts';
 
 /**
  * Selects a random fraction of all packets, for example the 5% that a lossy link drops. Membership is a pure

@@ -1,6 +1,6 @@
-import type { Tick } from '../../base/lib/numbers.ts';
-import type { Ratio } from '../../base/lib/ratio.ts';
-import type { LatencyShape } from './latency-shape.ts';
+import type { Tick } from '../../../base/lib/numbers.ts';
+import type { Ratio } from '../../../base/lib/ratio.ts';
+import type { LatencyShape } from '../../acts/latency-shape.ts';
 
 /**
  * The order in which the simulated network applies the rules of active faults to a packet.

@@ -1,11 +1,11 @@
-import { formatByTable } from '../../../base/codec/table.ts';
-import type { Timer } from '../../../base/lib/numbers.ts';
-import { removeTerminalCodes } from '../../../base/lib/terminal-codes.ts';
-import type { DropReason, TraceEvent } from '../event.ts';
-import type { AnyNote } from '../kinds.ts';
-import { RARE_EVENTS } from '../rare-event.ts';
-import type { TraceFormat } from '../trace-format.ts';
-import type { Wording } from './wording.ts';
+import { formatByTable } from '../../base/codec/table.ts';
+import type { Timer } from '../../base/lib/numbers.ts';
+import { removeTerminalCodes } from '../../base/lib/terminal-codes.ts';
+import type { DropReason, TraceEvent } from './event.ts';
+import type { Wording } from './format/wording.ts';
+import type { AnyNote } from './kinds.ts';
+import { RARE_EVENTS } from './rare-event.ts';
+import type { TraceFormat } from './trace-format.ts';
 
 const DROP_REASON_TEXTS: Readonly<Record<DropReason, string>> = {
   loss: 'lost on the way',

@@ -2,9 +2,10 @@
  * Pairs the act that starts a fault with the act that ends it, such as a crash with its restart. Shrinking
  * and formatting treat such a pair as a unit. An act is an action with a tick and an ID (`number`).
  */
-import type { Act, Action } from '../../sim/acts/act.ts';
-import type { HostSelector } from '../../sim/acts/host-selector.ts';
-import { getHostFault, HOST_FAULTS, type HostAction } from './host-faults.ts';
+
+import { getHostFault, HOST_FAULTS, type HostAction } from '../../scenario/faults/host-faults.ts';
+import type { Act, Action } from './act.ts';
+import type { HostSelector } from './host-selector.ts';
 
 /** Returns whether `endAct` ends the fault that `startAct` started. */
 export function endsFaultOf(endAct: Act, startAct: Act): boolean {
