@@ -4,13 +4,12 @@ import type { Key } from '../../src/base/model/ids.ts';
 import type { Level, Operation } from '../../src/base/model/operation.ts';
 import { CHECKER_NAMES } from '../../src/scenario/expectation.ts';
 import { getWrittenValue } from '../../src/scenario/faults/compound/operation.ts';
-import type { LinkFault } from '../../src/scenario/faults/link-faults.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
 import type { Act, Action } from '../../src/sim/acts/act.ts';
 import type { HostSelector } from '../../src/sim/acts/host-selector.ts';
 import type { LatencyShape } from '../../src/sim/acts/latency-shape.ts';
+import type { LinkFault, LinkSet } from '../../src/sim/acts/link-fault.ts';
 import type { WorkloadPlan } from '../../src/sim/workloads/workload-plan.ts';
-import type { LinkSet } from '../../src/sim/world/network/link-rule.ts';
 
 const HEAL = 5000;
 const text = (most: number) =>

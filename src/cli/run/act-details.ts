@@ -3,8 +3,8 @@ import { describeFault } from '../../runner/explain/steps/describe-fault.ts';
 import type { ActDetails } from '../../runner/report/terminal/act-formatter.ts';
 import { createWording } from '../../runner/run/create-wording.ts';
 import { isStandby } from '../../scenario/actions.ts';
-import { formatSelector } from '../../scenario/faults/format-fault.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
+import { formatSelector } from '../../sim/acts/host-selector.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 

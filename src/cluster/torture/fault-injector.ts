@@ -3,10 +3,11 @@ import { missing } from '../../base/lib/assert.ts';
 import { draw, openStream, scale } from '../../base/lib/random.ts';
 import type { Key } from '../../base/model/ids.ts';
 import { getHostFault } from '../../scenario/faults/host-faults.ts';
-import type { LinkFault } from '../../scenario/faults/link-faults.ts';
 import type { Act } from '../../sim/acts/act.ts';
+import { applyHostAction } from '../../sim/acts/host-action.ts';
 import type { HostControls } from '../../sim/acts/host-controls.ts';
 import type { HostSelector } from '../../sim/acts/host-selector.ts';
+import type { LinkFault } from '../../sim/acts/link-fault.ts';
 import { selectHosts } from '../../sim/world/select-hosts.ts';
 import type { Host, RealCluster } from './real-cluster.ts';
 
@@ -117,8 +118,7 @@ export class RealFaultInjector {
   }
 
   async #injectHostFault(act: HostAct): Promise<void> {
-    const fault = getHostFault(act);
-    const reason = fault.whyUnsupportedOnRealHosts?.(act);
+    const reason = getHostFault(act).whyUnsupportedOnRealHosts?.(act);
     if (reason !== undefined) return this.#skip(act.kind, reason);
     const hosts = await this.#selectHostsOrSkip(act);
     if (hosts === undefined) return;
@@ -127,7 +127,7 @@ export class RealFaultInjector {
       hosts.map(async (host) => {
         // A simulated host starts instantly, but a real process must be up before it gets the fault.
         await Promise.race([host.process?.listening, sleep(START_TIMEOUT_MS, undefined, { ref: false })]);
-        await fault.apply(this.#controls, host, act);
+        await applyHostAction(this.#controls, host, act);
       }),
     );
   }

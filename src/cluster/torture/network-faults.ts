@@ -1,9 +1,9 @@
 import { draw, type RandomStream, scale } from '../../base/lib/random.ts';
 import { threshold } from '../../base/lib/ratio.ts';
-import { getLinkFault, getLinks, type LinkFault } from '../../scenario/faults/link-faults.ts';
+import { getLinkFault } from '../../scenario/faults/link-faults.ts';
 import type { TcpEffect } from '../../scenario/faults/links/link-fault.ts';
-import { cutsLink } from '../../scenario/faults/links/partition.ts';
 import type { LatencyShape } from '../../sim/acts/latency-shape.ts';
+import { cutsLink, getLinks, type LinkFault } from '../../sim/acts/link-fault.ts';
 
 /** Over TCP, a lost packet shows up as a retransmission delay, which is at least 200 ms in practice. */
 const RETRANSMISSION_MS = 200;

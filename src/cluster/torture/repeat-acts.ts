@@ -1,6 +1,6 @@
-import { getHostFault } from '../../scenario/faults/host-faults.ts';
 import type { Act, Action } from '../../sim/acts/act.ts';
 import { endsFaultOf, isFaultEnding } from '../../sim/acts/end-acts.ts';
+import { END_ACTIONS } from '../../sim/acts/host-action.ts';
 import type { HostSelector } from '../../sim/acts/host-selector.ts';
 
 export interface Repetition {
@@ -83,7 +83,7 @@ function getEndAction(act: Act): readonly Action[] {
   if (act.kind === 'install-fault' || act.kind === 'isolate')
     return [{ kind: 'remove-fault', fault: act.fault }];
   if (!('hosts' in act) || act.kind === 'crash-at' || isFaultEnding(act)) return [];
-  const endAction = getHostFault(act).endAction?.();
+  const endAction = END_ACTIONS[act.kind];
   if (endAction === undefined) return [];
   // Hosts that are picked at run time are referred to through the act that picked them.
   const hosts: HostSelector =

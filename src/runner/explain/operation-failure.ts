@@ -2,7 +2,7 @@ import { joinWithAnd } from '../../base/lib/words.ts';
 import type { Key, NodeId, RequestId } from '../../base/model/ids.ts';
 import { addToList } from '../../check/collections.ts';
 import { type FaultInterval, FaultTimeline } from '../../check/trace/fault-timeline.ts';
-import { cutsLink } from '../../scenario/faults/links/partition.ts';
+import { cutsLink } from '../../sim/acts/link-fault.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { formatKey } from '../../sim/trace/format/name.ts';
 import type { Wording } from '../../sim/trace/format/wording.ts';

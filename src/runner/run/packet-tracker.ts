@@ -1,5 +1,5 @@
 import { addToList } from '../../check/collections.ts';
-import type { SinglePacket } from '../../scenario/faults/links/packet.ts';
+import type { SinglePacket } from '../../sim/acts/link-fault.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import type { AnyMessage } from '../../sim/trace/kinds.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';

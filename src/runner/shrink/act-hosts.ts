@@ -1,8 +1,8 @@
 /** Reads and rewrites the host lists of any kind of act (a scheduled fault or request), for the shrinker. */
 
-import type { LinkFault } from '../../scenario/faults/link-faults.ts';
 import type { Act } from '../../sim/acts/act.ts';
 import { changeAimedHosts } from '../../sim/acts/aimed-fault.ts';
+import type { LinkFault } from '../../sim/acts/link-fault.ts';
 
 /** Maps a list of hosts to its replacement. */
 type ChangeHosts = (hosts: readonly number[]) => readonly number[];

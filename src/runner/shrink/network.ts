@@ -1,12 +1,11 @@
 /** Shrinking passes that simplify the network: constant latency, single packet faults, milder faults. */
 
 import { getHostFault } from '../../scenario/faults/host-faults.ts';
-import type { Severity } from '../../scenario/faults/hosts/host-fault.ts';
 import { getLinkFault } from '../../scenario/faults/link-faults.ts';
 import { estimateMaxLatency } from '../../scenario/faults/links/latency.ts';
+import { getAimedSeverity, type Severity } from '../../scenario/faults/severity.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { Act } from '../../sim/acts/act.ts';
-import { getAimedSeverity } from '../../sim/acts/aimed-fault.ts';
 import type { LatencyShape } from '../../sim/acts/latency-shape.ts';
 import { changeActs, removeActGroups } from './act-groups.ts';
 import { minimizeNumber } from './ddmin.ts';

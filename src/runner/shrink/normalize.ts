@@ -1,10 +1,10 @@
 /** Shrinking passes that reset values to their defaults, so that the resulting scenario file is shorter. */
 
-import { NETWORK_FAULTS } from '../../scenario/expand/acts.ts';
 import { NUMBERS_PER_ENTRY } from '../../scenario/faults/expansion/expansion.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { Act } from '../../sim/acts/act.ts';
 import type { HostSelector } from '../../sim/acts/host-selector.ts';
+import { NETWORK_FAULTS } from '../../sim/acts/link-fault.ts';
 import { groupActs, isHealing, sortActs } from './act-groups.ts';
 import type { ShrinkSearch } from './search.ts';
 

@@ -1,9 +1,9 @@
 /** Converts random network faults into faults on single packets, which the shrinker can remove one by one. */
 
 import { NUMBERS_PER_ENTRY } from '../../scenario/faults/expansion/expansion.ts';
-import type { PacketEffect, SinglePacket } from '../../scenario/faults/links/packet.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { Act } from '../../sim/acts/act.ts';
+import type { PacketEffect, SinglePacket } from '../../sim/acts/link-fault.ts';
 import type { AnyMessage } from '../../sim/trace/kinds.ts';
 import { PacketTracker, type TrackedPacket } from '../run/packet-tracker.ts';
 import { runUntilFailure } from '../run/run-until-failure.ts';

@@ -1,18 +1,15 @@
 /** Expands the `network`, `faults` and `maelstrom` sections of a scenario file into acts (single scheduled steps). */
 import type { Act } from '../../sim/acts/act.ts';
+import { type LinkFault, NETWORK_FAULTS } from '../../sim/acts/link-fault.ts';
 import { UNNUMBERED_REQUEST } from '../faults/compound/operation.ts';
 import { expandEntry, type FaultEntry } from '../faults/entry-types.ts';
 import { type ExpansionContext, NUMBERS_PER_ENTRY, numberActs } from '../faults/expansion/expansion.ts';
-import type { LinkFault } from '../faults/link-faults.ts';
 import type { NetworkPlan } from '../fields/network-fields.ts';
 import type { ScenarioFile } from '../file/scenario-fields.ts';
 import { planMaelstromActs } from './calls.ts';
 
 /** The number (see `Act`) of the final `heal` act. Acts from entries in `faults` are numbered from 1000. */
 export const HEAL_ACT_NUMBER = 999;
-
-/** The faults that the `network` section can enable. The index is both the act's number and the fault's ID. */
-export const NETWORK_FAULTS = ['loss', 'duplicate', 'corrupt', 'reorder', 'bandwidth'] as const;
 
 /** Returns all acts of a file by tick. Acts of one tick keep their file order, with the final heal last. */
 export function expandActs(

@@ -6,7 +6,8 @@
 import { must } from '../../base/lib/assert.ts';
 import { mapValues } from '../../base/lib/json.ts';
 import type { UnnumberedAct } from '../../sim/acts/act.ts';
-import type { LinkSet } from '../../sim/world/network/link-rule.ts';
+import { END_ACTIONS, type HostAction } from '../../sim/acts/host-action.ts';
+import type { LinkFault, LinkSet } from '../../sim/acts/link-fault.ts';
 import type { FieldKit, FieldValues } from '../fields/field-kit.ts';
 import type { FieldSchemas } from '../fields/schema-builders.ts';
 import { aim } from './compound/aimed.ts';
@@ -26,10 +27,10 @@ import { setLoss } from './compound/set-loss.ts';
 import { swizzle } from './compound/swizzle.ts';
 import { chooseHosts, createSelector } from './expansion/choose-hosts.ts';
 import { createFaultActs, type ExpansionContext } from './expansion/expansion.ts';
-import { HOST_FAULTS, type HostAction } from './host-faults.ts';
+import { HOST_FAULTS } from './host-faults.ts';
 import { createCrashAt } from './hosts/crash-point.ts';
 import type { HostFault } from './hosts/host-fault.ts';
-import { LINK_FAULTS, type LinkFault } from './link-faults.ts';
+import { LINK_FAULTS } from './link-faults.ts';
 import type { LinkFields, SimpleLinkFault } from './links/link-fault.ts';
 
 /** Faults composed of other faults, and entries that are not faults, keyed by their field name in a file. */
@@ -81,8 +82,9 @@ function toEntryTypes<F>(
 }
 
 /** A host fault expands into one act that starts it and, at `until`, one that ends it on the same hosts. */
-function fromHostFault(fault: HostFault<FieldSchemas, HostAction, HostAction>): EntryType {
-  const { getHosts, createAction, endAction, ...sharedParts } = fault;
+function fromHostFault(fault: HostFault<FieldSchemas, HostAction['kind']>): EntryType {
+  const { getHosts, createAction, createEndAction, ...sharedParts } = fault;
+  const endAction = END_ACTIONS[fault.kind];
   return {
     ...sharedParts,
     ...(endAction && { endedBy: 'until' }),
@@ -95,7 +97,7 @@ function fromHostFault(fault: HostFault<FieldSchemas, HostAction, HostAction>): 
       // A selector such as "the primary of k0" may mean another host by the end, so refer to the start act.
       const sameHosts =
         selector.kind === 'numbers' ? selector : ({ kind: 'chosen-by', act: firstActNumber } as const);
-      return [startAct, { ...endAction(entry), at: entry.until, hosts: sameHosts }];
+      return [startAct, { ...(createEndAction?.(entry) ?? endAction), at: entry.until, hosts: sameHosts }];
     },
   };
 }

@@ -1,4 +1,5 @@
 import { must } from '../../base/lib/assert.ts';
+import type { HostAction } from '../../sim/acts/host-action.ts';
 import type { FieldSchemas } from '../fields/schema-builders.ts';
 import { action } from './hosts/action.ts';
 import { preempt, withhold } from './hosts/busy.ts';
@@ -32,15 +33,11 @@ export const HOST_FAULTS = {
   withhold,
 };
 
-/** What a host fault does, such as `{ kind: 'pause' }`, without its tick and target hosts. */
-export type HostAction = ReturnType<(typeof HOST_FAULTS)[keyof typeof HOST_FAULTS]['createAction']>;
-
-const FAULTS_BY_KIND = new Map<string, unknown>(
-  Object.values(HOST_FAULTS).map((fault) => [fault.kind, fault]),
-);
+/** Its keys are typed, so the look-up below does not compile while a kind of action lacks its definition. */
+const FAULTS_BY_KIND = new Map(Object.values(HOST_FAULTS).map((fault) => [fault.kind, fault as unknown]));
 
 /** Returns the definition of the fault that handles actions of this kind. */
 export function getHostFault({ kind }: Pick<HostAction, 'kind'>) {
   // TypeScript cannot correlate `kind` with the matching definition, hence the cast.
-  return must(FAULTS_BY_KIND.get(kind), 'fault', kind) as HostFault<FieldSchemas, HostAction, HostAction>;
+  return must(FAULTS_BY_KIND.get(kind), 'fault', kind) as HostFault<FieldSchemas, HostAction['kind']>;
 }

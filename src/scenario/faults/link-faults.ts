@@ -1,5 +1,5 @@
 import { must } from '../../base/lib/assert.ts';
-import type { LinkSet } from '../../sim/world/network/link-rule.ts';
+import type { LinkFault } from '../../sim/acts/link-fault.ts';
 import { bandwidth } from './links/bandwidth.ts';
 import { clog } from './links/clog.ts';
 import { corrupt } from './links/corrupt.ts';
@@ -8,7 +8,7 @@ import { latency } from './links/latency.ts';
 import type { LinkFaultDefinition } from './links/link-fault.ts';
 import { loss } from './links/loss.ts';
 import { packet } from './links/packet.ts';
-import { type Partition, partition } from './links/partition.ts';
+import { partition } from './links/partition.ts';
 import { reorder } from './links/reorder.ts';
 
 /**
@@ -17,18 +17,10 @@ import { reorder } from './links/reorder.ts';
  */
 export const LINK_FAULTS = { loss, duplicate, corrupt, reorder, latency, clog, bandwidth, packet };
 
-/** Any network fault that the simulator can install. */
-export type LinkFault = ReturnType<(typeof LINK_FAULTS)[keyof typeof LINK_FAULTS]['createFault']> | Partition;
-
-const FAULTS_BY_KIND = new Map<string, unknown>(
-  [...Object.values(LINK_FAULTS), partition].map((fault) => [fault.kind, fault]),
+/** Its keys are typed, so the look-up below does not compile while a kind of fault lacks its definition. */
+const FAULTS_BY_KIND = new Map(
+  [...Object.values(LINK_FAULTS), partition].map((fault) => [fault.kind, fault as unknown]),
 );
-
-/** Returns the links that a fault affects. Partitions have groups of hosts instead. */
-export function getLinks(fault: Exclude<LinkFault, Partition>): LinkSet {
-  // The `packet` fault has no `links`: it names the sender and receiver of a single link.
-  return 'links' in fault ? fault.links : { from: [fault.from], to: [fault.to] };
-}
 
 /** Returns the definition for faults of this kind. */
 export function getLinkFault({ kind }: Pick<LinkFault, 'kind'>) {

@@ -3,6 +3,7 @@
 import type { Act } from '../../sim/acts/act.ts';
 import { endsFaultOf } from '../../sim/acts/end-acts.ts';
 import type { HostSelector } from '../../sim/acts/host-selector.ts';
+import type { LinkFault } from '../../sim/acts/link-fault.ts';
 import { toAimFields } from '../faults/compound/aimed.ts';
 import { toCallFields } from '../faults/compound/call.ts';
 import { toOperationFields } from '../faults/compound/operation.ts';
@@ -10,7 +11,7 @@ import { NUMBERS_PER_ENTRY } from '../faults/expansion/expansion.ts';
 import { getHostFault } from '../faults/host-faults.ts';
 import { toCrashPointFields } from '../faults/hosts/crash-point.ts';
 import { toDiskField } from '../faults/hosts/restart.ts';
-import { getLinkFault, type LinkFault } from '../faults/link-faults.ts';
+import { getLinkFault } from '../faults/link-faults.ts';
 import { formatRatio } from '../fields/exact-ratio.ts';
 
 /** A map in a scenario file. Keys are written in insertion order. */

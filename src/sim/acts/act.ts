@@ -1,10 +1,10 @@
 import type { Ratio } from '../../base/lib/ratio.ts';
 import type { ExpectedAnswer, Operation } from '../../base/model/operation.ts';
-import type { HostAction } from '../../scenario/faults/host-faults.ts';
-import type { LinkFault } from '../../scenario/faults/link-faults.ts';
 import type { DiskState } from '../trace/crash-form.ts';
 import type { AimedFault } from './aimed-fault.ts';
+import type { HostAction } from './host-action.ts';
 import type { HostSelector } from './host-selector.ts';
+import type { LinkFault } from './link-fault.ts';
 
 /**
  * One scheduled step of a scenario: a fault, the end of a fault, or a request from a client or operator. It

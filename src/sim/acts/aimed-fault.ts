@@ -1,5 +1,4 @@
 /** Faults that wait for a message or a sync instead of a tick. `tester/services/hosting/monitor` applies them. */
-import type { Severity } from '../../scenario/faults/hosts/host-fault.ts';
 
 export const POINT_KINDS = ['request', 'reply', 'connect', 'lookup', 'sync', 'rename'] as const;
 export type PointKind = (typeof POINT_KINDS)[number];
@@ -89,9 +88,4 @@ export function changeAimedHosts(
     aim: { ...fault.aim, ...(client && { client }), ...(server && { server }) },
     ...(host && { host }),
   };
-}
-
-export function getAimedSeverity(fault: AimedFault): Severity<AimedFault> | undefined {
-  const { forTicks: current } = fault;
-  return current === undefined ? undefined : { current, reduceTo: (forTicks) => ({ ...fault, forTicks }) };
 }

@@ -3,9 +3,11 @@
  * and formatting treat such a pair as a unit. An act is an action with a tick and an ID (`number`).
  */
 
-import { getHostFault, HOST_FAULTS, type HostAction } from '../../scenario/faults/host-faults.ts';
 import type { Act, Action } from './act.ts';
+import { END_ACTIONS, type HostAction } from './host-action.ts';
 import type { HostSelector } from './host-selector.ts';
+
+const HOST_KINDS = Object.keys(END_ACTIONS) as readonly HostAction['kind'][];
 
 /** Returns whether `endAct` ends the fault that `startAct` started. */
 export function endsFaultOf(endAct: Act, startAct: Act): boolean {
@@ -26,16 +28,14 @@ export function endsFaultOf(endAct: Act, startAct: Act): boolean {
       return false;
     default:
       // What remains are the faults of hosts.
-      return endsHostFault(endAct, startAct) && hasSameHosts(endAct.hosts, startAct);
+      return endsHostFault(endAct, startAct.kind) && hasSameHosts(endAct.hosts, startAct);
   }
 }
 
 /** Returns whether an action is of a kind that ends a fault, such as `resume` or `remove-fault`. */
 export function isFaultEnding(action: Action): boolean {
   if (action.kind === 'set-loss') return action.loss.numerator === 0;
-  return (
-    action.kind === 'remove-fault' || Object.values(HOST_FAULTS).some((fault) => endsHostFault(action, fault))
-  );
+  return action.kind === 'remove-fault' || HOST_KINDS.some((kind) => endsHostFault(action, kind));
 }
 
 /**
@@ -44,9 +44,9 @@ export function isFaultEnding(action: Action): boolean {
  */
 function endsHostFault(
   action: Action,
-  { kind }: Pick<HostAction, 'kind'>,
+  kind: HostAction['kind'],
 ): action is Extract<Action, { readonly kind: HostAction['kind'] }> {
-  const endAction = getHostFault({ kind }).endAction?.();
+  const endAction = END_ACTIONS[kind];
   if (endAction === undefined || action.kind !== endAction.kind) return false;
   if (action.kind !== kind) return true;
   // Overwriting with the fields of `endAction` changes nothing if they already match.

@@ -11,3 +11,21 @@ export type HostSelector =
   | { readonly kind: 'leader' }
   /** The same hosts as the earlier act with this number. */
   | { readonly kind: 'chosen-by'; readonly act: number };
+
+const RANK_NAMES = ['PRIMARY', 'SECONDARY', 'TERTIARY'];
+
+/** Describes a selector whose hosts are only resolved during the run, such as `PRIMARY of k0`. */
+export function formatSelector(hosts: Exclude<HostSelector, { readonly kind: 'numbers' }>): string {
+  switch (hosts.kind) {
+    case 'replicas': {
+      const rankNames = hosts.ranks.map((rank) => RANK_NAMES[rank] ?? `replica ${rank + 1}`);
+      return `${rankNames.join(' and ')} of ${hosts.key}`;
+    }
+    case 'bystander':
+      return `a node that is no replica of ${hosts.key}`;
+    case 'leader':
+      return 'the leader';
+    case 'chosen-by':
+      return 'those chosen before';
+  }
+}

@@ -1,10 +1,9 @@
 import { must } from '../../base/lib/assert.ts';
 import { draw, type RandomStream, scale } from '../../base/lib/random.ts';
-import { formatSelector } from '../../scenario/faults/format-fault.ts';
-import { getHostFault } from '../../scenario/faults/host-faults.ts';
 import type { Act, CrashAtAct, RingChangeCommand } from '../acts/act.ts';
 import { isFaultEnding } from '../acts/end-acts.ts';
-import type { HostSelector } from '../acts/host-selector.ts';
+import { ACTIONS_ON_DOWN_HOSTS, applyHostAction, END_ACTIONS } from '../acts/host-action.ts';
+import { formatSelector, type HostSelector } from '../acts/host-selector.ts';
 import type { Recorder } from '../trace/recorder.ts';
 import type { Host } from './host.ts';
 import { SimulatedHostControls } from './host-controls.ts';
@@ -92,14 +91,15 @@ export class ActRunner<Node extends HostedNode> {
 
   #runOnHosts(act: HostAct): void {
     // `isolate` selects hosts like a host fault, but acts on their links.
-    const fault = act.kind === 'isolate' ? undefined : getHostFault(act);
-    // A faulty disk or clock and a slow host outlast a restart, so their ends must reach a host that is down.
-    const isReset = fault?.endAction !== undefined && isFaultEnding(act);
-    const selection = this.#selectHosts(act.hosts, isReset || fault?.affectsDownHosts === true, act.number);
+    const selection = this.#selectHosts(
+      act.hosts,
+      act.kind !== 'isolate' && reachesDownHosts(act),
+      act.number,
+    );
     if ('skipReason' in selection) return this.#skip(describeAct(act.kind, act.hosts), selection.skipReason);
     this.#selectedHosts.set(act.number, selection.hosts);
     if (act.kind === 'isolate') return this.#isolate(act, selection.hosts);
-    for (const host of selection.hosts) getHostFault(act).apply(this.#controls, host, act);
+    for (const host of selection.hosts) applyHostAction(this.#controls, host, act);
   }
 
   #controlRingChange(command: RingChangeCommand, actNumber: number): void {
@@ -170,6 +170,12 @@ export class ActRunner<Node extends HostedNode> {
     const randomValue = draw(this.#random, actNumber, 0, 0, 0);
     return must(liveHosts[scale(randomValue, liveHosts.length)], 'a live host');
   }
+}
+
+function reachesDownHosts(act: Exclude<HostAct, { kind: 'isolate' }>): boolean {
+  // A faulty disk or clock and a slow host outlast a restart, so their ends must reach a host that is down.
+  const isReset = END_ACTIONS[act.kind] !== undefined && isFaultEnding(act);
+  return isReset || ACTIONS_ON_DOWN_HOSTS.includes(act.kind);
 }
 
 /** Describes an act for the `act-skipped` trace event. The wording enters digests, so a crash stays `fail`. */

@@ -1,6 +1,4 @@
 import type { Tick } from '../../base/lib/numbers.ts';
-import { NETWORK_FAULTS } from '../../scenario/expand/acts.ts';
-import type { LinkFault } from '../../scenario/faults/link-faults.ts';
 import type {
   ClockFault,
   DiskAtRestart,
@@ -10,6 +8,7 @@ import type {
   SignalName,
   Withhold,
 } from '../acts/host-controls.ts';
+import { type LinkFault, NETWORK_FAULTS } from '../acts/link-fault.ts';
 import type { DiskState } from '../trace/crash-form.ts';
 import type { Recorder } from '../trace/recorder.ts';
 import { type Host, isRunning } from './host.ts';

@@ -5,9 +5,9 @@
 
 import { ceilLog2 } from '../../base/lib/binary-logarithm.ts';
 import type { LinkFaultInterval } from '../../check/trace/fault-timeline.ts';
-import { getLinkFault, getLinks, type LinkFault } from '../../scenario/faults/link-faults.ts';
-import { cutsLink } from '../../scenario/faults/links/partition.ts';
+import { getLinkFault } from '../../scenario/faults/link-faults.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
+import { cutsLink, getLinks, type LinkFault } from '../../sim/acts/link-fault.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 import { maxRemovalTicks, suspicionTicks } from '../node/membership/swim/suspicion-ticks.ts';
 import { resolveSettings } from '../node/profiles.ts';

@@ -1,10 +1,10 @@
 /** Decides whether a scenario's faults leave a quorum of every key, for the `availability` checker. */
 
 import { getLargerQuorum } from '../../base/model/quorums.ts';
-import { getHostFault } from '../../scenario/faults/host-faults.ts';
-import { getLinks } from '../../scenario/faults/link-faults.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { Act } from '../../sim/acts/act.ts';
+import { END_ACTIONS } from '../../sim/acts/host-action.ts';
+import { getLinks } from '../../sim/acts/link-fault.ts';
 import type { Settings } from '../node/settings.ts';
 
 /**
@@ -32,7 +32,7 @@ function findAffectedHosts(act: Act, hostCount: number): readonly number[] | und
     return from ?? to ?? [];
   }
   if (!('hosts' in act) || act.kind === 'crash-at') return [];
-  const isLastingFault = act.kind === 'isolate' || getHostFault(act).endAction !== undefined;
+  const isLastingFault = act.kind === 'isolate' || END_ACTIONS[act.kind] !== undefined;
   if (!isLastingFault) return [];
   return act.hosts.kind === 'numbers' ? act.hosts.numbers : undefined;
 }

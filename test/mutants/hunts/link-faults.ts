@@ -1,5 +1,5 @@
 import type { Dice } from '../../../src/base/lib/random.ts';
-import type { LinkFault } from '../../../src/scenario/faults/link-faults.ts';
+import type { LinkFault } from '../../../src/sim/acts/link-fault.ts';
 import type { FaultPeriod } from './host-faults.ts';
 import { share, type TimedAction } from './hunt-plan.ts';
 

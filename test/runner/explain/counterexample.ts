@@ -1,7 +1,7 @@
 import type { Key } from '../../../src/base/model/ids.ts';
-import type { LinkFault } from '../../../src/scenario/faults/link-faults.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';
 import type { Action } from '../../../src/sim/acts/act.ts';
+import type { LinkFault } from '../../../src/sim/acts/link-fault.ts';
 import { createScenario } from '../run/drills.ts';
 
 const K = 'k' as Key;

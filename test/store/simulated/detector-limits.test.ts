@@ -2,7 +2,7 @@ import test from 'ava';
 import { key } from '../../../src/base/model/ids.ts';
 import { FaultTimeline } from '../../../src/check/trace/fault-timeline.ts';
 import { simulate } from '../../../src/runner/run/simulate.ts';
-import type { LinkFault } from '../../../src/scenario/faults/link-faults.ts';
+import type { LinkFault } from '../../../src/sim/acts/link-fault.ts';
 import { StoreTrace } from '../../../src/store/checks/store-trace.ts';
 import { createFaultExcusePredicate } from '../../../src/store/simulated/detector-limits.ts';
 import { createScenario } from '../../runner/run/drills.ts';

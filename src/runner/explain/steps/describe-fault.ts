@@ -1,10 +1,9 @@
 import { addToList } from '../../../check/collections.ts';
-import { formatSelector } from '../../../scenario/faults/format-fault.ts';
 import { getHostFault } from '../../../scenario/faults/host-faults.ts';
 import { getLinkFault } from '../../../scenario/faults/link-faults.ts';
 import { hasSharedSetUp, type Scenario } from '../../../scenario/scenario.ts';
 import type { Act } from '../../../sim/acts/act.ts';
-import type { HostSelector } from '../../../sim/acts/host-selector.ts';
+import { formatSelector, type HostSelector } from '../../../sim/acts/host-selector.ts';
 import type { TraceEvent } from '../../../sim/trace/event.ts';
 import type { Wording } from '../../../sim/trace/format/wording.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';

@@ -1,8 +1,8 @@
 /** Runs a scenario with some packets lost or late, and collects what is needed to derive more such runs. */
 
-import type { SinglePacket } from '../../../scenario/faults/links/packet.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { findCode } from '../../../scenario/scenario.ts';
+import type { SinglePacket } from '../../../sim/acts/link-fault.ts';
 import type { TraceEvent } from '../../../sim/trace/event.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
 import type { JudgedRun } from '../../run/judge.ts';

@@ -1,7 +1,7 @@
+import type { LinkFault } from '../../../sim/acts/link-fault.ts';
 import { withRandomVictim } from '../draw/fault-generator.ts';
 import { chooseHosts } from '../expansion/choose-hosts.ts';
 import { createFaultActs } from '../expansion/expansion.ts';
-import type { LinkFault } from '../link-faults.ts';
 import { defineCompoundFault } from './compound-fault.ts';
 
 /** Defines the `hold` fault of scenario files: packets from and to some hosts are buffered until the fault ends. */

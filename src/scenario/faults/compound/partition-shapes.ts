@@ -1,6 +1,6 @@
+import type { LinkFault } from '../../../sim/acts/link-fault.ts';
 import { listHosts, shuffle } from '../expansion/choose-hosts.ts';
 import type { ExpansionContext } from '../expansion/expansion.ts';
-import type { LinkFault } from '../link-faults.ts';
 
 /** The named partition shapes, with their help texts. Modeled on the partitions of Jepsen's nemesis. */
 export const PARTITION_SHAPES = {

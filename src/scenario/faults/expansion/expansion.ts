@@ -3,7 +3,7 @@
  * this fault" and "remove it". This file has the types and functions that all kinds of entries use for that.
  */
 import type { Act, Action, UnnumberedAct } from '../../../sim/acts/act.ts';
-import type { LinkFault } from '../link-faults.ts';
+import type { LinkFault } from '../../../sim/acts/link-fault.ts';
 
 /** The context that is needed to expand an entry into acts. */
 export interface ExpansionContext {

@@ -1,10 +1,5 @@
 import { defineHostFault } from './host-fault.ts';
 
-export interface Operate {
-  readonly kind: 'action';
-  readonly name: string;
-}
-
 /** Defines the `action` entry of scenario files. `tester/services/hosting/operator` carries it out. */
 export const action = defineHostFault({
   kind: 'action',
@@ -14,9 +9,7 @@ export const action = defineHostFault({
     host: required(anyHosts, 'affected hosts; they take turns if the action stops them'),
   }),
   getHosts: (entry) => entry.host,
-  createAction: (entry): Operate => ({ kind: 'action', name: entry.action }),
+  createAction: (entry) => ({ kind: 'action', name: entry.action }),
   formatEntry: ({ name }, hosts) => ({ action: name, host: hosts }),
-  apply: (controls, host, { name }) => controls.operate(host, name),
-  affectsDownHosts: true,
   whyUnsupportedOnRealHosts: () => 'only simulated services have actions',
 });

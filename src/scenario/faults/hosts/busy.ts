@@ -1,6 +1,6 @@
 /** The two faults of a busy machine. `tester/services/hosting/busy` carries them out. */
 
-import type { Preempt, Withhold } from '../../../sim/acts/host-controls.ts';
+import type { Preempt } from '../../../sim/acts/host-controls.ts';
 import { defineHostFault } from './host-fault.ts';
 
 const whyUnsupportedOnRealHosts = (): string => 'only simulated services can be delayed in this way';
@@ -19,14 +19,12 @@ export const preempt = defineHostFault({
     ),
   }),
   getHosts: (entry) => entry.preempt,
-  createAction: ({ for: ticks, most, times, place }): Preempt => ({
+  createAction: ({ for: ticks, most, times, place }) => ({
     kind: 'preempt',
     ticks,
     ...omitUnset({ most, times, place }),
   }),
   formatEntry: (action, hosts) => ({ preempt: hosts, for: action.ticks, ...omitUnset(action) }),
-  apply: (controls, host, action) => controls.delay(host, action),
-  endAction: (): Preempt => ({ kind: 'preempt', ticks: 0 }),
   whyUnsupportedOnRealHosts,
 });
 
@@ -44,9 +42,7 @@ export const withhold = defineHostFault({
     for: required(durationOrZero, 'time for which a value is held; 0 ends the fault'),
   }),
   getHosts: (entry) => entry.withhold,
-  createAction: (entry): Withhold => ({ kind: 'withhold', ticks: entry.for }),
+  createAction: (entry) => ({ kind: 'withhold', ticks: entry.for }),
   formatEntry: ({ ticks }, hosts) => ({ withhold: hosts, for: ticks }),
-  apply: (controls, host, action) => controls.delay(host, action),
-  endAction: (): Withhold => ({ kind: 'withhold', ticks: 0 }),
   whyUnsupportedOnRealHosts,
 });

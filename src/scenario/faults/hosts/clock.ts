@@ -1,12 +1,8 @@
+import type { ActionOf } from '../../../sim/acts/host-action.ts';
 import type { ClockFault } from '../../../sim/acts/host-controls.ts';
 import { withRandomVictim } from '../draw/fault-generator.ts';
 import type { SwarmRandom } from '../draw/swarm-random.ts';
 import { defineHostFault } from './host-fault.ts';
-
-export interface SetClock {
-  readonly kind: 'set-clock';
-  readonly clock: ClockFault;
-}
 
 const MAX_OFFSET_TICKS = 1_000_000_000;
 
@@ -32,7 +28,7 @@ export const clock = defineHostFault({
     return { clock: required(clockFields, 'affected hosts, and exactly one kind of fault') };
   },
   getHosts: (entry) => entry.clock.host,
-  createAction: ({ clock: { offset, drift, step, freeze } }): SetClock => {
+  createAction: ({ clock: { offset, drift, step, freeze } }) => {
     if (offset !== undefined) return setClock({ kind: 'offset', ticks: offset });
     if (drift !== undefined) return setClock({ kind: 'drift', ...drift });
     if (step !== undefined) return setClock({ kind: 'step', ticks: step });
@@ -45,8 +41,6 @@ export const clock = defineHostFault({
     if (fault.kind === 'drift') value = `${fault.numerator}/${fault.denominator}`;
     return { clock: { host: hosts, [fault.kind]: value } };
   },
-  apply: (controls, host, action) => controls.setClock(host, action.clock),
-  endAction: () => setClock({ kind: 'sound' }),
   traceEventFields: (action) => ({ kind: 'clock-changed', fault: action.clock.kind }),
   describe: ({ clock: fault }, wording) => {
     switch (fault.kind) {
@@ -65,7 +59,7 @@ export const clock = defineHostFault({
   },
 });
 
-function setClock(fault: ClockFault): SetClock {
+function setClock(fault: ClockFault): ActionOf<'set-clock'> {
   return { kind: 'set-clock', clock: fault };
 }
 

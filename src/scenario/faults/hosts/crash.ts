@@ -1,14 +1,8 @@
-import { DISK_STATES, type DiskState } from '../../../sim/trace/crash-form.ts';
+import { DISK_STATES } from '../../../sim/trace/crash-form.ts';
 import { withRandomVictim } from '../draw/fault-generator.ts';
 import { defineCrashPointFields } from './crash-point-fields.ts';
 import { defineHostFault } from './host-fault.ts';
 import { defineDiskField, restartWith } from './restart.ts';
-
-export interface Crash {
-  readonly kind: 'crash';
-  readonly unsynced?: DiskState;
-  readonly isForever?: true;
-}
 
 /**
  * Defines the `crash` fault of scenario files: a power failure. If the entry has `until`, the hosts restart
@@ -31,7 +25,7 @@ export const crash = defineHostFault({
     ...defineCrashPointFields(kit),
   }),
   getHosts: (entry) => entry.crash,
-  createAction: ({ unsynced, forever }): Crash => ({
+  createAction: ({ unsynced, forever }) => ({
     kind: 'crash',
     ...(unsynced && { unsynced }),
     ...(forever && { isForever: true }),
@@ -41,10 +35,8 @@ export const crash = defineHostFault({
     ...(unsynced && { unsynced }),
     ...(isForever && { forever: true }),
   }),
-  apply: (controls, host, { unsynced, isForever }) => controls.crash(host, unsynced, isForever),
   playerButtons: [{ label: 'Crash', effect: 'crashes', action: { kind: 'crash' } }],
-  // Callers that only ask which kind of action ends a crash pass no entry.
-  endAction: (entry) => restartWith(entry?.disk ?? 'kept'),
+  createEndAction: (entry) => restartWith(entry.disk),
 });
 
 /** The ages that swarms draw. The bounds are arbitrary, but changing them would change existing runs. */

@@ -1,13 +1,9 @@
 import { formatPercent } from '../../../base/lib/ratio.ts';
+import type { ActionOf } from '../../../sim/acts/host-action.ts';
 import type { DiskFault } from '../../../sim/acts/host-controls.ts';
 import { formatRatio } from '../../fields/exact-ratio.ts';
 import { withRandomVictim } from '../draw/fault-generator.ts';
 import { defineHostFault } from './host-fault.ts';
-
-export interface SetDisk {
-  readonly kind: 'set-disk';
-  readonly disk: DiskFault;
-}
 
 /**
  * Defines the `disk` fault of scenario files: a host's disk is slow, stalled or full, tears writes in a
@@ -34,7 +30,7 @@ export const disk = defineHostFault({
     return { disk: required(diskFields, 'affected hosts, and exactly one kind of fault') };
   },
   getHosts: (entry) => entry.disk.host,
-  createAction: ({ disk: { slow, stall, full, torn, rot, eio, spikes } }): SetDisk => {
+  createAction: ({ disk: { slow, stall, full, torn, rot, eio, spikes } }) => {
     if (slow !== undefined) return setDisk({ kind: 'slow', ticks: slow });
     if (rot !== undefined) return setDisk({ kind: 'rot', ratio: rot });
     if (stall !== undefined) return setDisk({ kind: 'stall' });
@@ -50,8 +46,6 @@ export const disk = defineHostFault({
     if (fault.kind === 'rot') value = formatRatio(fault.ratio);
     return { disk: { host: hosts, [fault.kind]: value } };
   },
-  apply: (controls, host, action) => controls.setDisk(host, action.disk),
-  endAction: () => setDisk({ kind: 'sound' }),
   traceEventFields: (action) => ({ kind: 'disk-changed', fault: action.disk.kind }),
   describe: ({ disk: fault }, wording) => {
     switch (fault.kind) {
@@ -79,7 +73,7 @@ export const disk = defineHostFault({
     kind === 'torn' || kind === 'rot' ? 'what the system has taken is whole after a kill' : undefined,
 });
 
-function setDisk(fault: DiskFault): SetDisk {
+function setDisk(fault: DiskFault): ActionOf<'set-disk'> {
   return { kind: 'set-disk', disk: fault };
 }
 

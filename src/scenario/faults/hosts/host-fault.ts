@@ -1,23 +1,16 @@
-import type { HostControls } from '../../../sim/acts/host-controls.ts';
+import type { ActionOf, HostAction } from '../../../sim/acts/host-action.ts';
 import type { Wording } from '../../../sim/trace/format/wording.ts';
 import type { FieldKit, FieldValues } from '../../fields/field-kit.ts';
 import type { AnyHosts } from '../../fields/hosts.ts';
 import type { FieldSchemas } from '../../fields/schema-builders.ts';
-
-/** Any member of a union that is discriminated by `kind`. */
-export interface Tagged {
-  readonly kind: string;
-}
+import type { Severity } from '../severity.ts';
 
 /**
- * Defines a fault that affects hosts, such as a crash or a slow disk: its syntax in scenario files, its
- * effect, and how tools describe and shrink it. All definitions are listed in `HOST_FAULTS`.
- *
- * An "entry" is an item of a file's `faults` list. `Action` is what happens to a host when the fault starts,
- * and `End` is what happens when it ends.
+ * Defines a fault that affects hosts, such as a crash or a slow disk: its entry in a file's `faults` list, and how
+ * tools describe and shrink it. `HOST_FAULTS` lists all definitions, and `sim/acts/host-action.ts` has their effects.
  */
-export interface HostFault<Fields extends FieldSchemas, Action extends Tagged, End extends Tagged = never> {
-  readonly kind: Action['kind'];
+export interface HostFault<Fields extends FieldSchemas, Kind extends HostAction['kind']> {
+  readonly kind: Kind;
   /** A one-line description for `help scenario`. */
   readonly helpText: string;
   /** Builds the schemas of the entry's own fields, in addition to `at` and `until`. */
@@ -25,34 +18,23 @@ export interface HostFault<Fields extends FieldSchemas, Action extends Tagged, E
   /** Returns the hosts that an entry targets. */
   readonly getHosts: (entry: FieldValues<Fields>) => AnyHosts;
   /** Returns the action that starts the fault. */
-  readonly createAction: (entry: FieldValues<Fields>) => Action;
+  readonly createAction: (entry: FieldValues<Fields>) => ActionOf<Kind>;
   /** Converts an action back to an entry. `hosts` is already in file syntax. */
-  readonly formatEntry: (action: Action, hosts: unknown) => Readonly<Record<string, unknown>>;
-  /** Applies the action to one host, simulated or real. */
-  readonly apply: <Host, Result>(controls: HostControls<Host, Result>, host: Host, action: Action) => Result;
-  /** Returns the action that ends the fault at `until`. Absent for instantaneous faults. */
-  readonly endAction?: (entry?: FieldValues<Fields>) => End;
-  /** Set if the fault also applies to crashed hosts. */
-  readonly affectsDownHosts?: true;
+  readonly formatEntry: (action: ActionOf<Kind>, hosts: unknown) => Readonly<Record<string, unknown>>;
+  /** Returns the action that ends the fault at `until`, if the entry has a say in it. By default from `END_ACTIONS`. */
+  readonly createEndAction?: (entry: FieldValues<Fields>) => HostAction;
   /** Set if the entry breaks nothing. Other entries must not be scheduled after the scenario's `heal`. */
   readonly isAllowedAfterHeal?: true;
   /** Returns the fields that identify the action's event in a trace, if they differ from the action's own. */
-  readonly traceEventFields?: (action: Action) => Readonly<Record<string, unknown>>;
+  readonly traceEventFields?: (action: ActionOf<Kind>) => Readonly<Record<string, unknown>>;
   /** Describes the new state of the host, clock or disk as a phrase without a verb, such as `5 ticks ahead`. */
-  readonly describe?: (action: Action, wording: Wording) => string | undefined;
+  readonly describe?: (action: ActionOf<Kind>, wording: Wording) => string | undefined;
   /** Lets the shrinker weaken the action. Returns undefined if it has no weaker variants. */
-  readonly severity?: (action: Action) => Severity<Action> | undefined;
+  readonly severity?: (action: ActionOf<Kind>) => Severity<ActionOf<Kind>> | undefined;
   /** Buttons that trigger this fault in the dashboard's interactive player. */
-  readonly playerButtons?: readonly PlayerButton<NoInfer<Action>>[];
+  readonly playerButtons?: readonly PlayerButton<ActionOf<Kind>>[];
   /** Returns the reason why the action cannot be applied to real processes, or undefined if it can. */
-  readonly whyUnsupportedOnRealHosts?: (action: Action) => string | undefined;
-}
-
-/** The strength of a fault, from 1 up, which the shrinker tries to lower. */
-export interface Severity<Fault> {
-  readonly current: number;
-  /** Returns the same fault with a lower strength. */
-  readonly reduceTo: (level: number) => Fault;
+  readonly whyUnsupportedOnRealHosts?: (action: ActionOf<Kind>) => string | undefined;
 }
 
 export interface PlayerButton<Action> {
@@ -63,10 +45,8 @@ export interface PlayerButton<Action> {
 }
 
 /** Identity function that infers the types of the callbacks from `fields`. */
-export function defineHostFault<
-  Fields extends FieldSchemas,
-  Action extends Tagged,
-  End extends Tagged = never,
->(fault: HostFault<Fields, Action, End>): HostFault<Fields, Action, End> {
+export function defineHostFault<Fields extends FieldSchemas, Kind extends HostAction['kind']>(
+  fault: HostFault<Fields, Kind>,
+): HostFault<Fields, Kind> {
   return fault;
 }

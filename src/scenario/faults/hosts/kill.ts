@@ -1,7 +1,6 @@
 import { withRandomVictim } from '../draw/fault-generator.ts';
 import { defineCrashPointFields } from './crash-point-fields.ts';
 import { defineHostFault } from './host-fault.ts';
-import { restartWith } from './restart.ts';
 
 /**
  * Defines the `kill` fault of scenario files: the process of a service gets SIGKILL. Its host stays up, so its
@@ -12,10 +11,8 @@ export const kill = defineHostFault({
   helpText: 'the process of a service is killed, but its host stays up; it starts again at the tick `until`',
   fields: (kit) => ({ kill: kit.required(kit.anyHosts, 'affected hosts'), ...defineCrashPointFields(kit) }),
   getHosts: (entry) => entry.kill,
-  createAction: () => ({ kind: 'kill' }) as const,
+  createAction: () => ({ kind: 'kill' }),
   formatEntry: (_, hosts) => ({ kill: hosts }),
-  apply: (controls, host) => controls.kill(host),
-  endAction: () => restartWith('kept'),
   whyUnsupportedOnRealHosts: () => 'only simulated services have a process apart from their host; use crash',
 });
 

@@ -7,9 +7,8 @@ export const leave = defineHostFault({
   helpText: 'hosts hand over their keys and leave the ring; needs the setting agreedRing',
   fields: ({ anyHosts, required }) => ({ leave: required(anyHosts, 'affected hosts') }),
   getHosts: (entry) => entry.leave,
-  createAction: () => ({ kind: 'leave' }) as const,
+  createAction: () => ({ kind: 'leave' }),
   formatEntry: (_, hosts) => ({ leave: hosts }),
-  apply: (controls, host) => controls.leave(host),
   // Leaving is a planned operation and breaks nothing.
   isAllowedAfterHeal: true,
 });

@@ -7,11 +7,9 @@ export const pause = defineHostFault({
   helpText: 'the process is paused: packets and timers wait',
   fields: ({ anyHosts, required }) => ({ pause: required(anyHosts, 'affected hosts') }),
   getHosts: (entry) => entry.pause,
-  createAction: () => ({ kind: 'pause' }) as const,
+  createAction: () => ({ kind: 'pause' }),
   formatEntry: (_, hosts) => ({ pause: hosts }),
-  apply: (controls, host) => controls.pause(host),
   playerButtons: [{ label: 'Pause', effect: 'is paused', action: { kind: 'pause' } }],
-  endAction: () => ({ kind: 'resume' }) as const,
 });
 
 /** Generator for swarms (random scenarios): pauses one host. */
@@ -25,9 +23,8 @@ export const resume = defineHostFault({
   helpText: 'a paused process continues',
   fields: ({ anyHosts, required }) => ({ resume: required(anyHosts, 'affected hosts') }),
   getHosts: (entry) => entry.resume,
-  createAction: () => ({ kind: 'resume' }) as const,
+  createAction: () => ({ kind: 'resume' }),
   formatEntry: (_, hosts) => ({ resume: hosts }),
-  apply: (controls, host) => controls.resume(host),
   playerButtons: [{ label: 'Resume', effect: 'resumes', action: { kind: 'resume' } }],
   // Resuming breaks nothing, so it may come after the scenario's `heal`, when faults are no longer allowed.
   isAllowedAfterHeal: true,

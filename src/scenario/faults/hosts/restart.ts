@@ -1,12 +1,8 @@
 import { must } from '../../../base/lib/assert.ts';
+import type { ActionOf } from '../../../sim/acts/host-action.ts';
 import type { DiskAtRestart } from '../../../sim/acts/host-controls.ts';
 import type { FieldKit } from '../../fields/field-kit.ts';
 import { defineHostFault } from './host-fault.ts';
-
-export interface Restart {
-  readonly kind: 'restart';
-  readonly disk: DiskAtRestart;
-}
 
 /** Defines the `restart` fault of scenario files: hosts boot again, crashing first if they are still up. */
 export const restart = defineHostFault({
@@ -16,8 +12,6 @@ export const restart = defineHostFault({
   getHosts: (entry) => entry.restart,
   createAction: ({ disk }) => restartWith(disk),
   formatEntry: ({ disk }, hosts) => ({ restart: hosts, ...toDiskField(disk) }),
-  apply: (controls, host, { disk }) => controls.restart(host, disk),
-  affectsDownHosts: true,
   traceEventFields: () => ({ kind: 'host-started' }),
   describe: ({ disk }, wording) => {
     switch (disk.kind) {
@@ -81,7 +75,7 @@ export function defineDiskField(kit: FieldKit) {
 }
 
 /** Returns the restart action for a value of the `disk` field. */
-export function restartWith(disk: DiskField): Restart {
+export function restartWith(disk: DiskField): ActionOf<'restart'> {
   return { kind: 'restart', disk: toDiskAtRestart(disk) };
 }
 

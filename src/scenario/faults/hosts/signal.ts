@@ -1,11 +1,6 @@
-import { SIGNAL_NAMES, type SignalName } from '../../../sim/acts/host-controls.ts';
+import { SIGNAL_NAMES } from '../../../sim/acts/host-controls.ts';
 import { withRandomVictim } from '../draw/fault-generator.ts';
 import { defineHostFault } from './host-fault.ts';
-
-export interface Signal {
-  readonly kind: 'signal';
-  readonly name: SignalName;
-}
 
 /**
  * Defines the `signal` fault of scenario files: a simulated service (a Node.js program) receives a POSIX
@@ -20,9 +15,8 @@ export const signal = defineHostFault({
     name: optional(oneOf(SIGNAL_NAMES), 'signal to send', 'SIGTERM'),
   }),
   getHosts: (entry) => entry.signal,
-  createAction: ({ name }): Signal => ({ kind: 'signal', name }),
+  createAction: ({ name }) => ({ kind: 'signal', name }),
   formatEntry: ({ name }, hosts) => ({ signal: hosts, name }),
-  apply: (controls, host, { name }) => controls.signal(host, name),
   whyUnsupportedOnRealHosts: () => 'only simulated services get signals',
 });
 

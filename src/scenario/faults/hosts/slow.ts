@@ -1,12 +1,6 @@
 import { drawDelayTicks, withRandomVictim } from '../draw/fault-generator.ts';
 import { defineHostFault } from './host-fault.ts';
 
-export interface Slow {
-  readonly kind: 'slow';
-  /** 0 ends the fault. */
-  readonly byTicks: number;
-}
-
 /** Defines the `slow` fault of scenario files: a host handles each packet and request `by` ticks late. */
 export const slow = defineHostFault({
   kind: 'slow',
@@ -16,10 +10,8 @@ export const slow = defineHostFault({
     by: required(durationOrZero, 'delay; 0 ends the fault'),
   }),
   getHosts: (entry) => entry.slow,
-  createAction: (entry): Slow => ({ kind: 'slow', byTicks: entry.by }),
+  createAction: (entry) => ({ kind: 'slow', byTicks: entry.by }),
   formatEntry: ({ byTicks }, hosts) => ({ slow: hosts, by: byTicks }),
-  apply: (controls, host, { byTicks }) => controls.slow(host, byTicks),
-  endAction: (): Slow => ({ kind: 'slow', byTicks: 0 }),
   traceEventFields: ({ byTicks }) => ({ kind: 'host-slowed', byTicks }),
   describe: ({ byTicks }, wording) =>
     byTicks === 0 ? undefined : `every input waits ${wording.duration(byTicks)}`,

@@ -1,12 +1,5 @@
-import type { LinkSet } from '../../../sim/world/network/link-rule.ts';
-import { formatLinks } from '../format-fault.ts';
-import { defineLinkFault } from './link-fault.ts';
-
-/** Buffers packets at the sender while any such fault covers their link, then releases them in order. */
-export interface Hold {
-  readonly kind: 'hold';
-  readonly links: LinkSet;
-}
+import type { Hold } from '../../../sim/acts/link-fault.ts';
+import { defineLinkFault, formatLinks } from './link-fault.ts';
 
 /**
  * Defines the `clog` fault of scenario files, which stalls network links without losing packets. The entries
@@ -21,9 +14,6 @@ export const clog = defineLinkFault({
   }),
   createFault: (entry, chooseLinks): Hold => ({ kind: 'hold', links: chooseLinks(entry.clog) }),
   formatEntry: (_, links) => ({ clog: links }),
-  pipelineStage: () => 'hold',
-  // The rule is called only for packets on the fault's links, and holds all of them.
-  createRule: () => () => 'hold',
   describe: ({ links }, wording) => `all packets held ${formatLinks(links, wording)}`,
   canDelayHeartbeats: () => true,
   // To a real TCP connection, holding packets and cutting the link are the same: the data waits.

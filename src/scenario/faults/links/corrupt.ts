@@ -1,8 +1,6 @@
+import type { Corrupt } from '../../../sim/acts/link-fault.ts';
 import { formatRatio } from '../../fields/exact-ratio.ts';
-import { defineLinkFault, describeShare, type ShareFault, shareSeverity } from './link-fault.ts';
-
-/** The selected packets arrive with a bad checksum. They appear in the trace but never reach the node. */
-export type Corrupt = ShareFault<'corrupt'>;
+import { defineLinkFault, describeShare, shareSeverity } from './link-fault.ts';
 
 /** Defines the `corrupt` fault of scenario files, which damages a random fraction of the packets on some links. */
 export const corrupt = defineLinkFault({
@@ -15,15 +13,6 @@ export const corrupt = defineLinkFault({
     ratio: entry.corrupt,
   }),
   formatEntry: ({ ratio }, links) => ({ corrupt: formatRatio(ratio), ...links }),
-  pipelineStage: () => 'corrupt',
-  createRule: ({ ratio }, context) => {
-    const isDamaged = context.createSampler(ratio);
-    return (packet) => {
-      // The packet travels on, and the receiving host discards it.
-      if (isDamaged(packet)) packet.corrupt = true;
-      return 'pass';
-    };
-  },
   describe: (fault, wording) => describeShare(fault, 'damaged', wording),
   // A damaged heartbeat is discarded, so the receiver waits for the next one.
   canDelayHeartbeats: () => true,

@@ -1,9 +1,7 @@
+import type { Duplicate } from '../../../sim/acts/link-fault.ts';
 import { formatRatio } from '../../fields/exact-ratio.ts';
 import { drawShare, type FaultGenerator } from '../draw/fault-generator.ts';
-import { defineLinkFault, describeShare, type ShareFault, shareSeverity } from './link-fault.ts';
-
-/** The selected packets arrive twice. Faults stack: two on one link can yield four copies. */
-export type Duplicate = ShareFault<'duplicate'>;
+import { defineLinkFault, describeShare, shareSeverity } from './link-fault.ts';
 
 /** Defines the `duplicate` fault of scenario files, which duplicates a random fraction of the packets on some links. */
 export const duplicate = defineLinkFault({
@@ -16,11 +14,6 @@ export const duplicate = defineLinkFault({
     ratio: entry.duplicate,
   }),
   formatEntry: ({ ratio }, links) => ({ duplicate: formatRatio(ratio), ...links }),
-  pipelineStage: () => 'duplicate',
-  createRule: ({ ratio }, context) => {
-    const isDuplicated = context.createSampler(ratio);
-    return (packet) => (isDuplicated(packet) ? 'duplicate' : 'pass');
-  },
   describe: (fault, wording) => describeShare(fault, 'delivered twice', wording),
   canDelayHeartbeats: () => false,
   severity: shareSeverity,

@@ -1,18 +1,10 @@
 import { formatPercent } from '../../../base/lib/ratio.ts';
 import type { LatencyShape, Span } from '../../../sim/acts/latency-shape.ts';
+import type { Latency } from '../../../sim/acts/link-fault.ts';
 import type { Wording } from '../../../sim/trace/format/wording.ts';
-import type { LinkSet } from '../../../sim/world/network/link-rule.ts';
 import { formatRatio } from '../../fields/exact-ratio.ts';
 import { drawDelayTicks, type FaultGenerator } from '../draw/fault-generator.ts';
-import { formatLinks } from '../format-fault.ts';
-import { defineLinkFault } from './link-fault.ts';
-
-/** Replaces the latency of some links. If several such faults cover a link, the last one installed wins. */
-export interface Latency {
-  readonly kind: 'latency';
-  readonly links: LinkSet;
-  readonly shape: LatencyShape;
-}
+import { defineLinkFault, formatLinks } from './link-fault.ts';
 
 /** The simulator's exponential latencies stay below this multiple of their mean. */
 const MAX_TAIL_FACTOR = 8;
@@ -28,14 +20,6 @@ export const latency = defineLinkFault({
     shape: entry.latency,
   }),
   formatEntry: ({ shape }, links) => ({ latency: toLatencyField(shape), ...links }),
-  pipelineStage: () => 'latency',
-  createRule: ({ shape }, context) => {
-    const sampleLatency = context.createLatencySource(shape);
-    return (packet) => {
-      packet.latency = sampleLatency(packet);
-      return 'pass';
-    };
-  },
   describe: ({ shape, links }, wording) =>
     `latency of ${describeLatency(shape, wording)} ${formatLinks(links, wording)}`,
   canDelayHeartbeats: ({ shape }, suspectAfterTicks) =>

@@ -1,14 +1,13 @@
 /** The interfaces that network fault definitions implement, and functions that those definitions share. */
 import { formatPercent, type Ratio } from '../../../base/lib/ratio.ts';
 import type { LatencyShape } from '../../../sim/acts/latency-shape.ts';
+import type { LinkFault, LinkSet, ShareFault } from '../../../sim/acts/link-fault.ts';
 import type { Wording } from '../../../sim/trace/format/wording.ts';
-import type { LinkSet, PacketRule, RuleContext, RuleStage } from '../../../sim/world/network/link-rule.ts';
 import type { FieldKit, FieldValues } from '../../fields/field-kit.ts';
 import type { FixedHosts } from '../../fields/hosts.ts';
 import type { FieldSchemas } from '../../fields/schema-builders.ts';
 import type { ReportError } from '../../fields/with-check.ts';
-import { formatLinks } from '../format-fault.ts';
-import type { Severity, Tagged } from '../hosts/host-fault.ts';
+import type { Severity } from '../severity.ts';
 
 /**
  * How a network fault translates to a TCP connection between real processes, in torture runs. TCP still
@@ -23,13 +22,9 @@ export interface TcpEffect {
   readonly bytesPerTick?: number;
 }
 
-/** Defines how one kind of network fault behaves while it is installed, and how tools describe and shrink it. */
-export interface LinkFaultDefinition<Fault extends Tagged> {
+/** Defines how tools describe and shrink one kind of network fault. `sim/world/network/fault-rules.ts` has its effect. */
+export interface LinkFaultDefinition<Fault extends LinkFault> {
   readonly kind: Fault['kind'];
-  /** Returns where the fault's rule runs in the pipeline that each packet passes through. See `RULE_STAGES`. */
-  readonly pipelineStage: (fault: Fault) => RuleStage;
-  /** Creates the per-packet rule. If the fault has `links`, the rule is only called for packets on those links. */
-  readonly createRule: (fault: Fault, context: RuleContext) => PacketRule;
   /** Converts the fault back to an entry of a scenario file. `links` holds its `from` and `to` in file syntax. */
   readonly formatEntry: (fault: Fault, links: object) => Readonly<Record<string, unknown>>;
   /** Describes the fault as a phrase without a verb, such as `5% of packets lost everywhere`. */
@@ -46,7 +41,7 @@ export interface LinkFaultDefinition<Fault extends Tagged> {
 }
 
 /** A network fault that corresponds to exactly one entry in a scenario file's `faults` list. */
-export interface SimpleLinkFault<Fields extends FieldSchemas, Fault extends Tagged>
+export interface SimpleLinkFault<Fields extends FieldSchemas, Fault extends LinkFault>
   extends LinkFaultDefinition<Fault> {
   /** A one-line description for `help scenario`. */
   readonly helpText: string;
@@ -65,17 +60,10 @@ export interface LinkFields {
 }
 
 /** Identity function that infers the types of the callbacks from `fields`. */
-export function defineLinkFault<Fields extends FieldSchemas, Fault extends Tagged>(
+export function defineLinkFault<Fields extends FieldSchemas, Fault extends LinkFault>(
   fault: SimpleLinkFault<Fields, Fault>,
 ): SimpleLinkFault<Fields, Fault> {
   return fault;
-}
-
-/** A fault that affects a random share (`ratio`) of the packets on some links. */
-export interface ShareFault<Kind extends string = string> {
-  readonly kind: Kind;
-  readonly links: LinkSet;
-  readonly ratio: Ratio;
 }
 
 /** Implements `describe` for such a fault. `effect` says what happens to the packets, for example `lost`. */
@@ -87,4 +75,13 @@ export function describeShare(fault: ShareFault, effect: string, wording: Wordin
 export function shareSeverity<Fault extends ShareFault>(fault: Fault): Severity<Fault> {
   const { numerator: current, denominator } = fault.ratio;
   return { current, reduceTo: (numerator) => ({ ...fault, ratio: { numerator, denominator } }) };
+}
+
+/** Formats a set of links: `from n1 to n2 and n3`, or `everywhere` for all links. */
+export function formatLinks({ from, to }: LinkSet, wording: Wording): string {
+  if (from === undefined && to === undefined) return 'everywhere';
+  const parts: string[] = [];
+  if (from !== undefined) parts.push(`from ${wording.names(from)}`);
+  if (to !== undefined) parts.push(`to ${wording.names(to)}`);
+  return parts.join(' ');
 }

@@ -1,8 +1,7 @@
+import type { Loss } from '../../../sim/acts/link-fault.ts';
 import { formatRatio } from '../../fields/exact-ratio.ts';
 import { drawShare, withRandomVictim } from '../draw/fault-generator.ts';
-import { defineLinkFault, describeShare, type ShareFault, shareSeverity } from './link-fault.ts';
-
-export type Loss = ShareFault<'loss'>;
+import { defineLinkFault, describeShare, shareSeverity } from './link-fault.ts';
 
 /**
  * Defines the `loss` fault of scenario files, which drops a random share of the packets on some links. See
@@ -14,11 +13,6 @@ export const loss = defineLinkFault({
   fields: ({ links, required, share }) => ({ loss: required(share, 'share of packets'), ...links }),
   createFault: (entry, chooseLinks): Loss => ({ kind: 'loss', links: chooseLinks(entry), ratio: entry.loss }),
   formatEntry: ({ ratio }, links) => ({ loss: formatRatio(ratio), ...links }),
-  pipelineStage: () => 'loss',
-  createRule: ({ ratio }, context) => {
-    const isLost = context.createSampler(ratio);
-    return (packet) => (isLost(packet) ? 'loss' : 'pass');
-  },
   describe: (fault, wording) => describeShare(fault, 'lost', wording),
   // A lost heartbeat leaves the receiver waiting for the next one.
   canDelayHeartbeats: () => true,

@@ -1,27 +1,5 @@
-import { assert } from '../../../base/lib/assert.ts';
+import type { PacketEffect, SinglePacket } from '../../../sim/acts/link-fault.ts';
 import { defineLinkFault } from './link-fault.ts';
-
-/** The effect of a fault on a single packet. */
-export type PacketEffect =
-  | { readonly kind: 'lost' }
-  | { readonly kind: 'twice' }
-  /** The packet arrives `by` ticks late. */
-  | { readonly kind: 'late'; readonly by: number };
-
-/** Targets the `nth` packet (from 1) that host `from` sends to host `to` in tick `sentAt`. Duplicates do not match. */
-export interface SinglePacket {
-  readonly kind: 'packet';
-  readonly from: number;
-  readonly to: number;
-  readonly sentAt: number;
-  readonly nth: number;
-  readonly effect: PacketEffect;
-}
-
-/** The step of the network's rule pipeline in which each effect is applied. */
-const STAGE_BY_EFFECT = { lost: 'loss', twice: 'duplicate', late: 'reorder' } as const;
-/** What the rule returns for the targeted packet. A late packet passes, with extra delay. */
-const DECISION_BY_EFFECT = { lost: 'loss', twice: 'duplicate', late: 'pass' } as const;
 
 /**
  * Defines the `packet` fault of scenario files, which drops, delays or duplicates one specific packet. These
@@ -57,17 +35,6 @@ export const packet = defineLinkFault({
     const effectField = effect.kind === 'late' ? { late: effect.by } : { [effect.kind]: true };
     const packetId = { from: `n${from}`, to: `n${to}`, sent: sentAt, ...(nth === 1 ? {} : { nth }) };
     return { packet: { ...packetId, ...effectField } };
-  },
-  pipelineStage: ({ effect }) => STAGE_BY_EFFECT[effect.kind],
-  createRule: ({ from, to, sentAt, nth, effect }, { getHostNumber }) => {
-    assert(Number.isInteger(nth) && nth >= 1, `packets of a link are counted from 1: ${nth}`);
-    return (candidate) => {
-      // `nth` counts from 1, and `indexInTick` from 0.
-      if (candidate.sentAt !== sentAt || candidate.indexInTick !== nth - 1) return 'pass';
-      if (getHostNumber(candidate.from) !== from || getHostNumber(candidate.to) !== to) return 'pass';
-      if (effect.kind === 'late') candidate.extraDelay += effect.by;
-      return DECISION_BY_EFFECT[effect.kind];
-    };
   },
   describe: ({ from, to, sentAt, nth, effect }, wording) => {
     const subject = `packet ${nth} from ${wording.names([from])} to ${wording.names([to])} in ${wording.time(sentAt)}`;

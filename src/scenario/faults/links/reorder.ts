@@ -1,13 +1,7 @@
-import { assert } from '../../../base/lib/assert.ts';
+import type { Reorder } from '../../../sim/acts/link-fault.ts';
 import { formatRatio } from '../../fields/exact-ratio.ts';
 import { drawDelayTicks, drawShare, type FaultGenerator } from '../draw/fault-generator.ts';
-import { defineLinkFault, describeShare, type ShareFault, shareSeverity } from './link-fault.ts';
-
-/** Delays the selected packets. The delay is added after any bandwidth queue, so it blocks no other packets. */
-export interface Reorder extends ShareFault<'reorder'> {
-  /** The maximum delay, in ticks. */
-  readonly by: number;
-}
+import { defineLinkFault, describeShare, shareSeverity } from './link-fault.ts';
 
 /** Defines the `reorder` fault of scenario files, which delays random packets so that later ones overtake them. */
 export const reorder = defineLinkFault({
@@ -25,16 +19,6 @@ export const reorder = defineLinkFault({
     by: entry.by,
   }),
   formatEntry: ({ ratio, by }, links) => ({ reorder: formatRatio(ratio), by, ...links }),
-  pipelineStage: () => 'reorder',
-  createRule: ({ ratio, by: maxDelayTicks }, context) => {
-    assert(Number.isInteger(maxDelayTicks) && maxDelayTicks >= 1, 'the delay must be at least 1 tick');
-    const isLate = context.createSampler(ratio);
-    const drawDelay = context.createDelaySource(maxDelayTicks);
-    return (packet) => {
-      if (isLate(packet)) packet.extraDelay += drawDelay(packet);
-      return 'pass';
-    };
-  },
   describe: (fault, wording) =>
     describeShare(fault, `delayed by up to ${wording.duration(fault.by)}`, wording),
   canDelayHeartbeats: ({ by: maxDelayTicks }, suspectAfterTicks) => maxDelayTicks >= suspectAfterTicks,

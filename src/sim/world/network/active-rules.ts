@@ -1,12 +1,10 @@
 import { assert } from '../../../base/lib/assert.ts';
-import { draw, scale } from '../../../base/lib/random.ts';
-import { getLinkFault, type LinkFault } from '../../../scenario/faults/link-faults.ts';
+import type { LinkFault } from '../../acts/link-fault.ts';
 import { hostNumber } from '../node-ids.ts';
 import type { RandomStreams } from '../random-streams.ts';
-import { createLatencySource } from './latency-shape.ts';
-import type { PacketRule, RuleContext, RuleStage } from './link-rule.ts';
+import { createPacketRule, getStage } from './fault-rules.ts';
+import type { PacketRule, RuleStage } from './link-rule.ts';
 import { RULE_STAGES } from './link-rule.ts';
-import { RandomShare } from './random-share.ts';
 
 /** The fault ID of the network's built-in rules (base loss and latency), which are never removed. */
 export const PERMANENT = -1;
@@ -65,10 +63,8 @@ export function createLinkRule(
   hostCount: number,
 ): LinkRule {
   assert(Number.isSafeInteger(faultId) && faultId >= 0, 'invalid fault ID:', faultId);
-  const definition = getLinkFault(linkFault);
-  const stage = definition.pipelineStage(linkFault);
-  const context = createRuleContext(random, `network/fault/${faultId}/${stage}`, hostCount);
-  const decide = definition.createRule(linkFault, context);
+  const stage = getStage(linkFault);
+  const decide = createPacketRule(linkFault, hostCount, random, `network/fault/${faultId}/${stage}`);
   if (!('links' in linkFault)) return { stage, faultId, decide };
   const senders = createBitmap(linkFault.links.from, hostCount);
   const receivers = createBitmap(linkFault.links.to, hostCount);
@@ -81,25 +77,6 @@ export function createLinkRule(
     faultId,
     decide: decideOnLinks,
     needsBytes: linkFault.kind === 'bandwidth' && linkFault.bytesPerTick !== undefined,
-  };
-}
-
-/** Creates the random sources for one rule. `streamName` is the path prefix of their streams. */
-function createRuleContext(random: RandomStreams, streamName: string, hostCount: number): RuleContext {
-  return {
-    hostCount,
-    getHostNumber: (nodeId) => hostNumber(nodeId, hostCount),
-    createSampler: (ratio) => {
-      const share = new RandomShare(random.openStream(streamName), ratio);
-      return (packet) => share.includes(packet);
-    },
-    createDelaySource: (maxTicks) => {
-      // Named after the field `by` of the `reorder` fault. Renaming a stream would change existing runs.
-      const stream = random.openStream(`${streamName}/by`);
-      return ({ from, to, sentAt, indexInTick }) =>
-        1 + scale(draw(stream, from, to, sentAt, indexInTick), maxTicks);
-    },
-    createLatencySource: (shape) => createLatencySource(shape, random, streamName),
   };
 }
 

@@ -1,6 +1,4 @@
 import type { Tick } from '../../../base/lib/numbers.ts';
-import type { Ratio } from '../../../base/lib/ratio.ts';
-import type { LatencyShape } from '../../acts/latency-shape.ts';
 
 /**
  * The order in which the simulated network applies the rules of active faults to a packet.
@@ -57,26 +55,3 @@ export interface Packet {
 
 /** Decides what happens to a packet, and may modify it. A rule must not depend on other rules. */
 export type PacketRule = (packet: Packet) => PacketDecision;
-
-/**
- * What the simulator gives a fault to build its rule from: the host layout and seeded random sources. Each
- * random value is a pure function of the seed, the fault's ID and the packet's identity.
- */
-export interface RuleContext {
-  /** The number of hosts, which are numbered from 1. */
-  readonly hostCount: number;
-  /** Returns the number of the host on which a node runs. */
-  getHostNumber(nodeId: number): number;
-  /** Returns a predicate that selects the fraction `ratio` of packets. */
-  createSampler(ratio: Ratio): (packet: Packet) => boolean;
-  /** Returns a function that draws a delay from 1 to `maxTicks` for each packet. */
-  createDelaySource(maxTicks: number): (packet: Packet) => number;
-  /** Returns a function that draws a latency, in ticks, for each packet. */
-  createLatencySource(shape: LatencyShape): (packet: Packet) => number;
-}
-
-/** All directed links from a host in `from` to a host in `to`. An omitted side means all hosts. */
-export interface LinkSet {
-  readonly from?: readonly number[];
-  readonly to?: readonly number[];
-}

@@ -1,8 +1,7 @@
 import { ratio } from '../../../../src/base/lib/ratio.ts';
 import { tick } from '../../../../src/base/model/time.ts';
-import type { LinkFault } from '../../../../src/scenario/faults/link-faults.ts';
 import type { LatencyShape } from '../../../../src/sim/acts/latency-shape.ts';
-import type { LinkSet } from '../../../../src/sim/world/network/link-rule.ts';
+import type { LinkFault, LinkSet } from '../../../../src/sim/acts/link-fault.ts';
 import { Network } from '../../../../src/sim/world/network/network.ts';
 import { RandomStreams } from '../../../../src/sim/world/random-streams.ts';
 import { createMessage, type Fate, FateRecorder } from './wire.ts';
