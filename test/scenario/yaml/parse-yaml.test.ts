@@ -1,5 +1,5 @@
 import test from 'ava';
-import { parseYaml, toValue } from '../../src/scenario/yaml/parse-yaml.ts';
+import { parseYaml, toValue } from '../../../src/scenario/yaml/parse-yaml.ts';
 
 const read = (text: string): unknown => {
   const { document, problem } = parseYaml(text, { merge: true });
