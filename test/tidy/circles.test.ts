@@ -7,6 +7,11 @@ function subfolderOf(file: string): string {
   return file.split('/').slice(0, 3).join('/');
 }
 
+/** The same, one level deeper. */
+function innerFolderOf(file: string): string {
+  return file.split('/').slice(0, 4).join('/');
+}
+
 test('no subfolder of a top folder imports itself by way of others', (t) => {
   t.deepEqual(circlesAmong(sourcesUnder('src'), subfolderOf), []);
 });
@@ -15,10 +20,11 @@ test('no folder of a search or an explanation imports itself by way of others', 
   const sources = ['src/runner/search', 'src/runner/explain', 'src/tester/services/explain'].flatMap(
     (folder) => sourcesUnder(folder),
   );
-  t.deepEqual(
-    circlesAmong(sources, (file) => file.split('/').slice(0, 4).join('/')),
-    [],
-  );
+  t.deepEqual(circlesAmong(sources, innerFolderOf), []);
+});
+
+test('no folder within a subfolder of sim or scenario imports itself by way of others', (t) => {
+  t.deepEqual(circlesAmong(sourcesUnder('src/sim', 'src/scenario'), innerFolderOf), []);
 });
 
 test('a circle between folders is found where no file imports itself', (t) => {
