@@ -22,6 +22,7 @@ export type HostAction =
   | { readonly kind: 'signal'; readonly name: SignalName }
   | { readonly kind: 'kill' }
   | { readonly kind: 'leave' }
+  /** `lost` declares the host permanently lost, along with any records that only it stored. */
   | { readonly kind: 'dismiss'; readonly lost?: true }
   | { readonly kind: 'action'; readonly name: string }
   | Preempt
