@@ -1,10 +1,10 @@
 import { runInMacrotask } from '../base/os/run-in-macrotask.ts';
 import { badInput, badUsage } from '../base/os/user-error.ts';
+import { findCode } from '../runner/run/scenario-kind.ts';
 import { simulate } from '../runner/run/simulate.ts';
 import { closeSimulation, openSimulation } from '../runner/run/simulation.ts';
 import { createRecorder } from '../runner/run/trace.ts';
 import type { HostPlan, Scenario } from '../scenario/scenario.ts';
-import { findCode } from '../scenario/scenario.ts';
 import type { Act, Action } from '../sim/acts/act.ts';
 import type { RareEvent } from '../sim/trace/event.ts';
 import type { SimulationOptions } from '../sim/world/simulation-options.ts';

@@ -2,13 +2,14 @@
 
 import { runInMacrotask } from '../base/os/run-in-macrotask.ts';
 import { badUsage } from '../base/os/user-error.ts';
+import { toFileFields } from '../runner/open/parse/format-scenario.ts';
 import { judge } from '../runner/run/judge.ts';
 import { listSkippedSetUps } from '../runner/run/list-caveats.ts';
+import { findCode } from '../runner/run/scenario-kind.ts';
 import { dropSnapshots } from '../runner/run/snapshots.ts';
 import { SwarmRandom } from '../scenario/faults/draw/swarm-random.ts';
-import { toFileFields } from '../scenario/format/scenario.ts';
 import type { Scenario as InternalScenario } from '../scenario/scenario.ts';
-import { findCode, runsBuiltInStore } from '../scenario/scenario.ts';
+import { runsBuiltInStore } from '../scenario/scenario.ts';
 import type { SimulationOptions } from '../sim/world/simulation-options.ts';
 import { exploreTest } from '../tester/api/explore-test.ts';
 import { findTestGoals } from './assertions.ts';

@@ -2,7 +2,7 @@
 
 import type { ErrorCause } from '../base/lib/error-cause.ts';
 import type { Caveat } from '../base/model/caveat.ts';
-import type { HostCounts } from '../base/model/host-counts.ts';
+import type { RecoveryNorm } from '../base/model/host-counts.ts';
 import type { CheckerName } from './expectation.ts';
 import type { Failover } from './rounds/failover.ts';
 import type { Framing } from './store-api.ts';
@@ -44,11 +44,7 @@ export interface Baseline {
 }
 
 /** What the cluster must do again after the faults, and how its responses are read. */
-export interface Norm extends HostCounts {
-  /** Whether a key that has a value accepts another. */
-  readonly overwrites: boolean;
-  /** Whether an acknowledged write can for a while be read at no host. */
-  readonly lags: boolean;
+export interface Norm extends RecoveryNorm {
   readonly responses?: LearnedResponses;
 }
 
@@ -101,6 +97,10 @@ export interface Obstacle {
   /** The path of the field to change in the scenario, and how. */
   readonly field: readonly string[];
   readonly advice: string;
+}
+
+export function listBaselineRemarks({ baseline }: { readonly baseline?: Baseline }): readonly string[] {
+  return (baseline?.lines ?? []).map((line) => `baseline: ${line}`);
 }
 
 /** Returns what a saved finding states. A sick baseline is no norm, so such a finding measures its own. */

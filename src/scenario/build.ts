@@ -1,6 +1,5 @@
 import { majorityOf } from '../base/lib/numbers.ts';
 import { extendLoad } from '../sim/workloads/workload-plan.ts';
-import type { Baseline } from './baseline.ts';
 import { expandActs } from './expand/acts.ts';
 import { planSchedule } from './expand/schedule.ts';
 import { planWorkload } from './expand/workload.ts';
@@ -16,10 +15,13 @@ const NO_ZONE = 'none';
 /**
  * Builds a runnable scenario from a parsed file and a seed: generates the random parts of a `swarm` file,
  * fills in defaults, and expands the file's faults into acts (single scheduled steps).
- * @param measured for a file that `findBaselineNeeds` names
  */
-export function buildScenario(written: ScenarioFile, seed: number, measured?: Baseline): Scenario {
-  const file = randomizeSwarm(written, seed, measured);
+export function buildScenario(file: ScenarioFile, seed: number): Scenario {
+  return file.extension?.build(file, seed) ?? planScenario(file, randomizeSwarm(file, seed), seed);
+}
+
+/** @param file `written`, with what its swarm has drawn */
+export function planScenario(written: ScenarioFile, file: ScenarioFile, seed: number): Scenario {
   const { cluster, workloadHostCount = 0, system, onError } = file;
   const context: ExpansionContext = { seed, hostCount: cluster.nodes, workloadHostCount };
   const { heal, endTick } = planSchedule(file, context);
@@ -27,7 +29,7 @@ export function buildScenario(written: ScenarioFile, seed: number, measured?: Ba
   const isEndless =
     file.swarm?.rounds !== undefined ||
     (file.recovery !== undefined && !file.fieldsInFile.includes('workload.operations'));
-  const scenario: Scenario = {
+  return {
     title: file.title,
     why: file.why,
     source: file.source,
@@ -38,9 +40,8 @@ export function buildScenario(written: ScenarioFile, seed: number, measured?: Ba
     profile: file.profile,
     settings: mergeSettings(file),
     ...(file.swarm && !system && { statedSettings: Object.keys(mergeSettings(written)) }),
-    hosts: system?.extension.planHosts(file) ?? planHosts(file),
+    hosts: system?.hosts ?? planHosts(file),
     ...planProtocol(file),
-    ...(system && { system }),
     ...(onError && { onError }),
     network: { latency: file.network.latency },
     workload: workload && heal && isEndless ? extendLoad(workload, heal.at) : workload,
@@ -52,7 +53,6 @@ export function buildScenario(written: ScenarioFile, seed: number, measured?: Ba
     ...(file.finding && { finding: file.finding }),
     remarks: file.remarks,
   };
-  return file.extension?.completeScenario(scenario, { written, drawn: file }, measured) ?? scenario;
 }
 
 /** Returns the `protocol` field, which is absent unless the file has one. */

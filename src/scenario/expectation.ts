@@ -139,3 +139,6 @@ export const REQUIRED_STORE_CHECKERS: readonly CheckerName[] = [
   'no-fabricated-value',
   'quorum-arithmetic',
 ];
+
+/** The time for recovery, unless the scenario gives one or the failover is slow. */
+export const DEFAULT_RECOVERY_TICKS = 60_000;

@@ -1,10 +1,10 @@
 /** Which hosts belong to a cluster whose members change. */
 
+import type { RecoveryNorm } from '../base/model/host-counts.ts';
 import type { RareEvent } from '../sim/trace/event.ts';
 import type { Membership } from '../sim/trace/kinds.ts';
 import { hostNumber } from '../sim/world/node-ids.ts';
 import { isStandby } from './actions.ts';
-import type { Norm } from './baseline.ts';
 import type { Scenario } from './scenario.ts';
 import { listPossibleTargets, listTargetHosts } from './scenario.ts';
 
@@ -34,7 +34,7 @@ export class Members {
   }
 
   /** Returns what today's members must do of what the first ones did. A host in doubt may have any role. */
-  scale(norm: Norm): Norm {
+  scale(norm: RecoveryNorm): RecoveryNorm {
     if (this.#changed.size === 0) return norm;
     const [before, now] = [listTargetHosts(this.#scenario).length, this.listTargets().length];
     const unknownCount = this.listTargets('unknown').length;

@@ -61,6 +61,6 @@ export function refusesRequests({ protocol, workload, acts }: Scenario): boolean
 export const SOLUTION_VERBS: readonly string[] = ['create', 'read', 'update', 'delete'];
 
 /** Whether the hosts run a key-value store that observers can look into: the built-in one, or an own node. */
-export function runsStore(scenario: Pick<Scenario, 'protocol' | 'system'>): boolean {
+export function runsStore(scenario: Pick<Scenario, 'protocol' | 'hosts'>): boolean {
   return runsBuiltInStore(scenario) || scenario.protocol?.ownNode !== undefined;
 }

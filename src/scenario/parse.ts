@@ -2,10 +2,9 @@ import * as v from 'valibot';
 import { assert } from '../base/lib/assert.ts';
 import { findSimilarName } from '../base/lib/similar-name.ts';
 import { checkAcrossFields } from './check/check.ts';
-import type { FileExtension } from './extension.ts';
 import { DEFAULT_NODE_COUNT, MAX_HOST_COUNT } from './file/cluster-fields.ts';
 import { convertIssue, removeFollowOnErrors } from './file/diagnostics.ts';
-import type { SettingsField } from './file/scenario-fields.ts';
+import type { FileExtension, SettingsField } from './file/scenario-fields.ts';
 import { createScenarioSchema, type ScenarioFile } from './file/scenario-fields.ts';
 import { DEFAULT_NODE_RANGE } from './file/swarm-fields.ts';
 import { getNodeName } from './maelstrom/node-names.ts';
@@ -54,14 +53,12 @@ function getSchema(
   settingsField: SettingsField,
   extension: FileExtension | undefined,
 ): ScenarioSchema {
-  const names = extension?.findHostNames(content) ?? findMaelstromNodeNames(content);
+  const { fields, hostNames } = extension?.extendSchema(content) ?? {};
+  const names = hostNames ?? findMaelstromNodeNames(content);
   const hostCount = names?.length ?? guessHostCount(content);
-  const inputs = [names?.join(' ') ?? hostCount, settingsField, extension];
+  const inputs = [names?.join(' ') ?? hostCount, settingsField, fields];
   if (!cached?.inputs.every((input, index) => input === inputs[index]))
-    cached = {
-      inputs,
-      schema: createScenarioSchema(settingsField, extension?.getFields(), hostCount, names),
-    };
+    cached = { inputs, schema: createScenarioSchema(settingsField, fields, hostCount, names) };
   return cached.schema;
 }
 

@@ -7,7 +7,7 @@ import type { Baseline } from './baseline.ts';
 import type { Expectation } from './expectation.ts';
 import type { FindingRecord } from './finding.ts';
 import type { ServiceName } from './maelstrom/services.ts';
-import type { CustomProtocol, LoadedCode } from './protocol-program.ts';
+import type { CustomProtocol } from './protocol-program.ts';
 import type { RoundLimits } from './rounds/limits.ts';
 import type { Scripts } from './rounds/scripts.ts';
 import type { ProcessPlan, RacePlan, RaceSettings, StartupPlan, WorkloadHostPlan } from './services.ts';
@@ -39,8 +39,6 @@ export interface Scenario extends Plan {
   readonly hosts: readonly HostPlan[];
   /** User code that the hosts run instead of the built-in store. */
   readonly protocol?: CustomProtocol;
-  /** Set if the hosts run services. */
-  readonly system?: ExternalSystem;
   /** Makes an uncaught exception crash the node or process, not end the run. `restart` is the ticks until it restarts. */
   readonly onError?: 'crash' | { readonly restart: number };
   readonly startup?: StartupPlan;
@@ -67,23 +65,12 @@ export interface Scenario extends Plan {
   readonly finding?: FindingRecord;
   /** Notes for the user, such as settings of a classic testcase that were ignored. */
   readonly remarks: readonly string[];
+  /** Those of them that advise on the file's swarm, which a shrunk scenario lacks. Not part of a scenario file. */
+  readonly swarmRemarks?: readonly string[];
 }
 
-/** What hosts run if it is neither the store nor a `protocol`. The parser and the runner declare what they ask of it. */
-export interface ExternalSystem {
-  /** What messages call it. */
-  readonly name: string;
-  /** Attached just before the run. */
-  readonly code?: LoadedCode;
-}
-
-export function runsBuiltInStore({ protocol, system }: Pick<Scenario, 'protocol' | 'system'>): boolean {
-  return (protocol ?? system) === undefined;
-}
-
-/** Returns the user's code that the hosts run, once it is loaded. */
-export function findCode({ protocol, system }: Scenario): LoadedCode | undefined {
-  return protocol?.program ?? system?.code;
+export function runsBuiltInStore({ protocol, hosts }: Pick<Scenario, 'protocol' | 'hosts'>): boolean {
+  return (protocol ?? hosts[0]?.process) === undefined;
 }
 
 /** A store that its baseline could not start gets no faults. */
@@ -208,10 +195,6 @@ export function isSentAsPut(scenario: Scenario, kind: string): boolean {
     findWorkloadPlan(scenario) !== undefined &&
     !hasOwnRequests(scenario)
   );
-}
-
-export function listBaselineRemarks({ baseline }: Scenario): readonly string[] {
-  return (baseline?.lines ?? []).map((line) => `baseline: ${line}`);
 }
 
 /** Whether a workload writes the keys of services, and neither it nor a scripted request deletes one. */

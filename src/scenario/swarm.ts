@@ -3,7 +3,6 @@ import { majorityOf } from '../base/lib/numbers.ts';
 import type { Ratio } from '../base/lib/ratio.ts';
 import { getLargerQuorum } from '../base/model/quorums.ts';
 import type { LatencyShape } from '../sim/acts/latency-shape.ts';
-import type { Baseline } from './baseline.ts';
 import { findRefusal } from './check/fault-refusals.ts';
 import { getSwarmHealTick } from './expand/schedule.ts';
 import type { SwarmTargets } from './faults/draw/fault-generator.ts';
@@ -42,8 +41,13 @@ const DEFAULT_EXPECTATIONS: ScenarioFile['expect'] = [
  *
  * Swarm testing (Groce et al., ISSTA 2012) enables only a random subset of fault kinds in each run, which
  * finds more bugs than always enabling all of them.
+ * @param addOwnFaults returns undefined if the usual faults apply
  */
-export function randomizeSwarm(file: ScenarioFile, seed: number, baseline: Baseline = {}): ScenarioFile {
+export function randomizeSwarm(
+  file: ScenarioFile,
+  seed: number,
+  addOwnFaults?: (file: ScenarioFile) => ScenarioFile | undefined,
+): ScenarioFile {
   const { swarm, fieldsInFile } = file;
   if (swarm === undefined) return file;
   // Scenarios with services only get a random network and faults. The other sections configure the store.
@@ -61,7 +65,7 @@ export function randomizeSwarm(file: ScenarioFile, seed: number, baseline: Basel
     ...(isRandom('workload') && { workload: drawWorkload(file, swarm, random) }),
     ...(isRandom('expect') && { expect: DEFAULT_EXPECTATIONS }),
   };
-  const drawn = file.extension?.drawFaults(completeFile, seed, baseline);
+  const drawn = addOwnFaults?.(completeFile);
   if (drawn !== undefined) return drawn;
   assert(swarm.rounds === undefined, 'rounds are read with the extension of the tester');
   return { ...completeFile, faults: [...completeFile.faults, ...drawFaults(completeFile, swarm, random)] };

@@ -5,7 +5,7 @@ import type { Baseline } from '../scenario/baseline.ts';
 import type { CustomProtocol } from '../scenario/protocol-program.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import type { BaselineNeeds } from './scenario/expand/baseline.ts';
-import { readScenarioFile } from './scenario/read.ts';
+import { type ParsedScenarioFile, readScenarioFile } from './scenario/read.ts';
 
 /** What only `orrery play` can give a run: its code, and the measuring of its baseline, which runs that code. */
 interface Server {
@@ -27,7 +27,7 @@ export function buildRequested(
   { file, text, seed, changes, protocol }: RunRequest,
   served?: Server,
 ): Scenario {
-  const { build, baselineNeeds, ownNode } = readTestcase(text, file, readScenarioFile);
+  const { build, baselineNeeds, ownNode }: ParsedScenarioFile = readTestcase(text, file, readScenarioFile);
   const nodeFile = protocol ?? ownNode?.file;
   const withNode = served?.buildWithNode(nodeFile, ownNode !== undefined);
   if (withNode !== undefined) return changeScenario(withNode, changes);

@@ -2,18 +2,17 @@
 
 import { dirname, resolve } from 'node:path';
 import { badInput } from '../base/os/user-error.ts';
+import type { ExternalSystem, SystemCode } from '../runner/external-system.ts';
 import { createLoader, createTestcase, type HostedCode, loadProtocol } from '../runner/open/load.ts';
 import type { ParsedTestcase } from '../runner/open/parse/testcase.ts';
 import type { Testcase, TestcaseText } from '../runner/open/testcase.ts';
 import type { NewRun } from '../runner/run/system.ts';
 import type { ProtocolProgram } from '../scenario/protocol-program.ts';
-import type { ExternalSystem } from '../scenario/scenario.ts';
 import { findScripts } from '../scenario/scenario.ts';
 import { ProgramError } from '../systems/process/program-error.ts';
 import { Interpreter } from './nemesis/interpreter.ts';
 import { SERVICES, TESTER_EXTENSION } from './scenario/extension.ts';
 import { readScenarioFile } from './scenario/read.ts';
-import { watchProcesses } from './services/baseline/watch-processes.ts';
 import { SERVICES_EXPLAINER } from './services/explain/explainer.ts';
 import { hostServices } from './services/host-services.ts';
 import type { KernelNode } from './services/hosting/kernel-node.ts';
@@ -54,17 +53,16 @@ function loadPrograms({ services, command }: ParsedTestcase, source: TestcaseTex
 
 /** @param bundle a result of `bundleServices` */
 export function loadServicesSystem(bundle: string): ExternalSystem {
-  return {
-    ...SERVICES,
-    code: loadServices(bundle),
+  const code: ServicesCode & SystemCode = {
+    ...loadServices(bundle),
     // `flow` and `race` run a copy of the code, in which they replace some functions.
-    createHosting: (run: NewRun<KernelNode>) => hostServices(run.scenario.system?.code as ServicesCode, run),
+    createHosting: (run: NewRun<KernelNode>) => hostServices(run.scenario.system?.code as typeof code, run),
     createImproviser: (scenario, { masks }) => findScripts(scenario) && new Interpreter(scenario, masks),
-    watchProcesses,
     openHostLogs: (folder, scenario) => new HostLogFiles(folder, scenario),
     explainer: SERVICES_EXPLAINER,
     shrinking: SERVICES_SHRINKING,
   };
+  return { ...SERVICES, code };
 }
 
 /** @param file the testcase file; paths in `command` are relative to its folder */

@@ -76,7 +76,7 @@ const REASONS = {
     ['are for the built-in node', SETTING],
   ],
   'runner/open/run-plan.ts': [
-    ['listBaselineRemarks', 'it describes the baseline, whose failures and doubts are verdicts of each run'],
+    ['judge?.remarks', 'it describes the baseline, whose failures and doubts are verdicts of each run'],
     ['listRemarks', SETTING],
   ],
   'tester/grade/stores.ts': [
@@ -174,7 +174,7 @@ const REASONS = {
     ['changed no file', 'a repair or a compaction may find nothing to do'],
     ['JOIN', 'a cluster may refuse a change of members during a fault; its other members are checked'],
   ],
-  'tester/scenario/expand/complete.ts': [['listRemarks', SETTING]],
+  'tester/scenario/expand/complete.ts': [['listSettingRemarks', SETTING]],
   'tester/scenario/migrate.ts': [
     ['formatRemark', 'it names a line that no longer excuses a failure, so more is checked'],
   ],

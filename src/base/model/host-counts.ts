@@ -9,3 +9,11 @@ export interface HostCounts {
   /** The hosts that refuse all writes, and call every stored key missing. */
   readonly denying: number;
 }
+
+/** What a cluster did without faults, and must do again after them. */
+export interface RecoveryNorm extends HostCounts {
+  /** Whether a key that has a value accepts another. */
+  readonly overwrites: boolean;
+  /** Whether an acknowledged write can for a while be read at no host. */
+  readonly lags: boolean;
+}

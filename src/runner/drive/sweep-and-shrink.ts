@@ -49,8 +49,7 @@ async function shrinkEachKind(summary: SweepSummary, plan: SweepPlan): Promise<r
 
 function runEverySeed(measured: readonly TestcaseText[], plan: SweepPlan): Promise<SweepSummary> {
   const { testcases, target, ...options } = plan;
-  const isBlocked =
-    options.resumedJournal === undefined && measured.every(({ baseline }) => baseline?.obstacle);
+  const isBlocked = options.resumedJournal === undefined && testcases.every(({ isBlocked }) => isBlocked?.());
   return sweep({
     ...options,
     ...(isBlocked && { seeds: { ...options.seeds, to: options.seeds.from } }),

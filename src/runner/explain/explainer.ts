@@ -42,12 +42,6 @@ export interface Stall {
   readonly place: string;
 }
 
-declare module '../../scenario/scenario.ts' {
-  interface ExternalSystem {
-    readonly explainer?: Explainer;
-  }
-}
-
 export interface Explainer {
   /** Plays a run, and keeps all that `tell` needs. */
   observe(scenario: Scenario, keeps?: (event: TraceEvent) => boolean): WatchedRun & RunRecord;

@@ -9,7 +9,7 @@ export interface Recording extends Omit<RunVerdicts, 'unreachedGoals'>, WatchedR
 
 /** Simulates and checks a scenario, by default keeping all events. The verdicts refer to the same event objects. */
 export function recordRun(scenario: Scenario, keeps?: (event: TraceEvent) => boolean): Recording {
-  const { events, sockets, disks, outcome } = (scenario.system?.explainer?.observe ?? observeTrace)(
+  const { events, sockets, disks, outcome } = (scenario.system?.code?.explainer?.observe ?? observeTrace)(
     scenario,
     keeps,
   );

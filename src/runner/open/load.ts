@@ -6,7 +6,7 @@ import { applicationCommand } from '../../base/os/home.ts';
 import { quotePath } from '../../base/os/quote.ts';
 import { readTestcaseText } from '../../base/os/read-text.ts';
 import { badInput, badUsage } from '../../base/os/user-error.ts';
-import type { FileExtension } from '../../scenario/extension.ts';
+import type { FileExtension } from '../../scenario/file/scenario-fields.ts';
 import type { ProtocolProgram } from '../../scenario/protocol-program.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { bundleProtocol } from '../../systems/protocol/load/bundle.ts';

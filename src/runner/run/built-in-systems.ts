@@ -17,7 +17,7 @@ import type { System } from './system.ts';
 
 /** @throws CustomProtocolError if the scenario names code that is not loaded */
 export function findSystem({ protocol, system }: Scenario): System {
-  if (system !== undefined) return { createHosting: system.createHosting ?? refuseUnloaded(system.name) };
+  if (system !== undefined) return system.code ?? refuseUnloaded(system.name);
   if (protocol === undefined) return STORE;
   if (protocol.speaks === 'maelstrom') return hostMaelstrom(protocol);
   const { file, program, ownNode } = protocol;

@@ -5,7 +5,7 @@ import { aimsAtLeader, LeaderWatch } from '../../sim/clients/leader-watch.ts';
 import { RequestQueue } from '../../sim/clients/request-queue.ts';
 import { findFirstFreeRequestId, isAtomicKind } from '../../sim/workloads/workload-plan.ts';
 import { AtomicRequests } from '../../store/simulated/atomic-requests.ts';
-import { FinalReads } from './recovery/final-reads.ts';
+import { FinalReads, type Processes } from './recovery/final-reads.ts';
 import type { NewRun } from './system.ts';
 
 /** Returns the queue between the clients and all nodes, with a workload that starts at once. */
@@ -24,15 +24,13 @@ export function createQueue({ scenario, world, recorder }: NewRun): RequestQueue
     : new RequestQueue(world, recorder);
 }
 
-export function planFinalReads({ scenario, world, recorder, options }: NewRun, queue: RequestQueue): void {
+export function planFinalReads(
+  { scenario, world, recorder, options }: NewRun,
+  queue: RequestQueue,
+  processes?: Processes,
+): void {
   if (scenario.workload?.finalReads && !options.isDriven)
-    queue.finalReads = new FinalReads(
-      scenario,
-      world,
-      queue,
-      recorder,
-      scenario.system?.watchProcesses?.(world),
-    );
+    queue.finalReads = new FinalReads(scenario, world, queue, recorder, processes);
 }
 
 /**

@@ -8,8 +8,7 @@ import { runsMaelstrom } from './scenario-kind.ts';
 /** Returns the wording that the user knows: numbered nodes, Maelstrom's names (n0, n1, ..., `seq-kv`), or the system's own. */
 export function createWording(scenario: Scenario): Wording {
   return (
-    scenario.system?.createWording?.(scenario) ??
-    (runsMaelstrom(scenario) ? nameHosts(scenario) : NODE_WORDING)
+    scenario.system?.createWording(scenario) ?? (runsMaelstrom(scenario) ? nameHosts(scenario) : NODE_WORDING)
   );
 }
 

@@ -1,7 +1,6 @@
 import { catchError } from '../../base/lib/attempt.ts';
 import type { PointsTable } from '../../check/points-table.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { findCode } from '../../scenario/scenario.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import type { SimulationOptions } from '../../sim/world/simulation-options.ts';
 import { RunGrader } from '../../store/classic/run-grader.ts';
@@ -10,6 +9,7 @@ import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error
 import type { Played } from './improviser.ts';
 import { Judge, type JudgedRun } from './judge.ts';
 import type { Coverage } from './recovery/coverage.ts';
+import { findCode } from './scenario-kind.ts';
 import type { RunListeners, SimulatedRun } from './simulate.ts';
 import { simulate } from './simulate.ts';
 

@@ -14,33 +14,43 @@ import { findStated, isDefault, listPromises } from '../../scenario/promises.ts'
 import type { Scenario } from '../../scenario/scenario.ts';
 import { needsStore, runsBuiltInStore } from '../../scenario/scenario.ts';
 import { findAtomicWorkload } from '../../sim/workloads/workload-plan.ts';
-import { judgeFutileActions } from './recovery/count-actions.ts';
-import { judgePanics } from './recovery/judge-panics.ts';
-import { judgeLoad } from './recovery/judge-workload.ts';
 import { runsMaelstrom } from './scenario-kind.ts';
 import { expectedAnswers, expectedReads } from './stated-results.ts';
 
-/** These mean something even if the workload cannot read what it writes. */
-const CHECKERS_WITHOUT_VALUES: readonly CheckerName[] = ['workload', 'no-panic', 'fully-simulated', 'always'];
+/** Returns the checkers that a system requires. `isJudged` says whether the scenario has any other. */
+type ListOwnCheckers = (isJudged: boolean) => readonly CheckerName[];
+
+/** These say that the run itself has gone wrong, and follow the other checkers in this order. */
+const LATE_CHECKERS: readonly CheckerName[] = [
+  'fully-simulated',
+  'no-panic',
+  'no-hang',
+  'exercised',
+  'workload',
+];
 
 /** Returns the scenario's promises, followed by the required checkers that it does not name. */
-export function listExpectations(scenario: Scenario, trace: TraceIndex): readonly Expectation[] {
+export function listExpectations(
+  scenario: Scenario,
+  trace: TraceIndex,
+  listOwn?: ListOwnCheckers,
+): readonly Expectation[] {
   const expectations = listPromises(scenario).filter(
     (one) =>
       !isDefault(scenario, one) || findStated(scenario, one.checker) || hasEvidence(one, scenario, trace),
   );
   const checked = expectations.filter(({ wanted }) => wanted !== UNCHECKED);
-  const hasIdleWorkload =
-    scenario.workload?.target !== undefined && judgeLoad(trace, scenario).verdict.kind !== 'holds';
-  const { obstacle, failures = [] } = scenario.baseline ?? {};
-  const hasPanic = judgesPanics(scenario) && judgePanics(trace, scenario).verdict.kind === 'broken';
+  const own =
+    listOwn?.(checked.length > 0 || findAtomicWorkload(scenario.workload?.kind)?.checker !== undefined) ?? [];
+  const isCalledFor: Partial<Record<CheckerName, boolean>> = {
+    'fully-simulated': trace.unsimulatedCalls.length > 0,
+    'no-hang': trace.hangs.length > 0,
+    exercised: trace.untested.length > 0,
+  };
   const unnamedCheckers = [
-    ...listRequiredCheckers(scenario, trace, checked),
-    ...(trace.unsimulatedCalls.length > 0 ? ['fully-simulated' as const] : []),
-    ...(hasPanic || failures.some(({ checker }) => checker === 'no-panic') ? ['no-panic' as const] : []),
-    ...(trace.hangs.length > 0 ? ['no-hang' as const] : []),
-    ...(trace.untested.length > 0 || judgeFutileActions(trace, scenario) ? ['exercised' as const] : []),
-    ...(hasIdleWorkload ? ['workload' as const] : []),
+    ...own.filter((checker) => !LATE_CHECKERS.includes(checker)),
+    ...listRequiredCheckers(scenario),
+    ...LATE_CHECKERS.filter((checker) => isCalledFor[checker] || own.includes(checker)),
   ].filter((checker) => !expectations.some((named) => named.checker === checker));
   // A panic or a failed assertion says more than the stale read that follows it, and so is explained first.
   const last = checked.filter((one) => one.checker === 'register' && isDefault(scenario, one));
@@ -48,7 +58,7 @@ export function listExpectations(scenario: Scenario, trace: TraceIndex): readonl
     ...checked.filter((one) => !last.includes(one)),
     ...unnamedCheckers.map((checker) => ({ checker, wanted: 'holds' })),
     ...last,
-  ].filter(({ checker }) => obstacle === undefined || CHECKERS_WITHOUT_VALUES.includes(checker));
+  ];
 }
 
 /** `end`, or a fault that never ends, rules out the final reads. The other operations are then the only evidence. */
@@ -67,23 +77,11 @@ function hasUnjudgedRequest(scenario: Scenario, trace: TraceIndex): boolean {
 }
 
 /** Returns the checkers that must hold whether or not the scenario names them. */
-function listRequiredCheckers(
-  scenario: Scenario,
-  trace: TraceIndex,
-  promises: readonly Expectation[],
-): readonly CheckerName[] {
-  const { protocol, hosts } = scenario;
+function listRequiredCheckers(scenario: Scenario): readonly CheckerName[] {
+  const { protocol } = scenario;
   if (runsMaelstrom(scenario) && !needsStore(scenario)) return [];
   const checkers: CheckerName[] = [];
-  if (hosts.some(({ process }) => process?.role !== undefined)) checkers.push('clients');
-  if (scenario.workload?.watch && scenario.workload.target) checkers.push('watches');
-  if (scenario.race !== undefined) checkers.push('races');
   const ownChecker = findAtomicWorkload(scenario.workload?.kind)?.checker;
-  const hasOtherJudge =
-    promises.length > 0 ||
-    ownChecker !== undefined ||
-    hosts.some(({ process }) => process?.role === 'client');
-  checkers.push(...(scenario.system?.listCheckers?.(scenario, trace, hasOtherJudge) ?? []));
   if (expectedReads(scenario).size > 0) checkers.push('expected-reads');
   if (expectedAnswers(scenario).size > 0) checkers.push('expected-answers');
   if (ownChecker !== undefined) checkers.push(ownChecker);
@@ -96,8 +94,4 @@ function listRequiredCheckers(
         (protocol?.ownNode ? OWN_NODE_CHECKERS : PROTOCOL_CHECKERS).includes(checker),
     ),
   ];
-}
-
-export function judgesPanics({ baseline, onError }: Scenario): boolean {
-  return baseline?.norm !== undefined && onError === undefined;
 }

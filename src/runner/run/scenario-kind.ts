@@ -1,3 +1,4 @@
+import type { LoadedCode } from '../../scenario/protocol-program.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { findWorkloadPlan } from '../../scenario/scenario.ts';
 import { isTraced } from '../../scenario/services.ts';
@@ -26,4 +27,9 @@ export function runsCommands(scenario: Scenario): boolean {
 export function isService(node: number, { hosts }: Scenario): boolean {
   const host = hostNumber(node, hosts.length);
   return hosts[host - 1]?.service !== undefined;
+}
+
+/** Returns the user's code that the hosts run, once it is loaded. */
+export function findCode({ protocol, system }: Scenario): LoadedCode | undefined {
+  return protocol?.program ?? system?.code;
 }

@@ -1,4 +1,4 @@
-import { findCode, hasSharedSetUp, type Scenario } from '../../scenario/scenario.ts';
+import { hasSharedSetUp, type Scenario } from '../../scenario/scenario.ts';
 import { isWorkloadHost } from '../../scenario/services.ts';
 import type { ServingNode } from '../../sim/clients/serving-node.ts';
 import type { SimulationPlan } from '../../sim/plan.ts';
@@ -11,6 +11,7 @@ import { listSilenceTicks } from '../../store/simulated/detector-limits.ts';
 import { simulateWithTimeLimit } from '../../systems/protocol/time-limit.ts';
 import { findSystem } from './built-in-systems.ts';
 import type { Improviser, Played } from './improviser.ts';
+import { findCode } from './scenario-kind.ts';
 import { createRecorder } from './trace.ts';
 
 /**
@@ -45,7 +46,7 @@ function toSimulationPlan(scenario: Scenario): SimulationPlan {
 }
 
 function createImproviser(scenario: Scenario, options: SimulationOptions): Improviser | undefined {
-  return options.isDriven ? undefined : scenario.system?.createImproviser?.(scenario, options);
+  return options.isDriven ? undefined : scenario.system?.code?.createImproviser(scenario, options);
 }
 
 export interface EndListeners {

@@ -29,7 +29,7 @@ export function isolateStall(search: ShrinkSearch): void {
   const { best, failure } = search;
   const { number } = best.acts.find((act) => act.kind === 'preempt' && act.ticks > 0 && !act.times) ?? {};
   if (number === undefined || search.isOutOfBudget) return;
-  const stalls = best.system?.explainer?.rankStalls(best, failure?.row?.witness?.events) ?? [];
+  const stalls = best.system?.code?.explainer?.rankStalls(best, failure?.row?.witness?.events) ?? [];
   const suspects = stalls
     .filter(({ place }, index, all) => all.findIndex((other) => other.place === place) === index)
     .slice(0, SUSPECTED_PLACES);

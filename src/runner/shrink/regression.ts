@@ -3,7 +3,6 @@
  * regression testcase. The caller writes the file.
  */
 
-import { describeFailover } from '../../scenario/rounds/failover.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { Failure } from '../explain/identity/failures.ts';
 import { formatFingerprint } from '../run/failure-identity.ts';
@@ -34,16 +33,12 @@ export function describeRegression(
   // A scenario that is shrunk again has its earlier violation.
   const why = scenario.why.replace(/(?:^|\. )Violation: .*/s, '');
   const purpose = why === '' ? '' : `${why.replace(/\.$/, '')}. `;
-  const { failover } = scenario.baseline ?? {};
   return {
     ...scenario,
     why: `${purpose}Violation: ${violation}`,
     source: `${isMinimal ? 'shrunk' : 'not fully shrunk'} from ${testcase}, seed ${seed}`,
     ...(scenario.finding && { finding: { ...scenario.finding, digest: failure.digest } }),
-    // That advice is for a swarm, which the result does not have.
-    remarks: scenario.remarks.filter(
-      (remark) => failover === undefined || remark !== describeFailover(failover),
-    ),
+    remarks: scenario.remarks.filter((remark) => !scenario.swarmRemarks?.includes(remark)),
   };
 }
 

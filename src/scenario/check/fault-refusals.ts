@@ -186,5 +186,5 @@ function findHostWithoutAction(file: ScenarioFile, name: string, chosen: AnyHost
 }
 
 function listOwnHosts(file: ScenarioFile): readonly HostPlan[] {
-  return file.extension?.planHosts(file) ?? [];
+  return file.system?.hosts ?? [];
 }

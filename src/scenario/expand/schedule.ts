@@ -94,8 +94,7 @@ function getDefaultHeal(
 }
 
 export function getSwarmHealTick(file: ScenarioFile): number {
-  const isOpenEnded =
-    file.extension?.planStartup(file)?.endsWithClients === true && file.workload === undefined;
+  const isOpenEnded = file.system?.endsWithClients && file.workload === undefined;
   return file.heal?.at ?? (isOpenEnded ? OPEN_SWARM_HEAL_TICK : SWARM_HEAL_TICK);
 }
 

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { MAX_SEED } from '../../base/lib/random.ts';
+import type { WorkloadPlan } from '../../sim/workloads/workload-plan.ts';
 import { createHostSchemas } from '../fields/hosts.ts';
 import { networkField } from '../fields/network-fields.ts';
 import {
@@ -22,7 +23,8 @@ import {
   required,
   valueOrObject,
 } from '../fields/schema-builders.ts';
-import type { ExternalSystem, SettingsOverrides } from '../scenario.ts';
+import type { ReportError } from '../fields/with-check.ts';
+import type { HostPlan, Scenario, SettingsOverrides } from '../scenario.ts';
 import { CLASSIC_GRADINGS } from '../scenario.ts';
 import { createClusterField } from './cluster-fields.ts';
 import { expectField } from './expectation-fields.ts';
@@ -145,8 +147,15 @@ export type ExtensionFields = Readonly<Record<'protocol' | 'date' | 'recovery' |
 
 /** The values of those fields. The tester declares them with `declare module`. */
 export interface ExtensionSections {
-  /** Set if the file lists hosts of its own, in place of `cluster`. */
-  readonly system?: ExternalSystem;
+  readonly extension?: FileExtension | undefined;
+  /** Set if those fields list the hosts, in place of `cluster`. */
+  readonly system?: {
+    /** What messages call the software of the hosts. */
+    readonly name: string;
+    readonly hosts: readonly HostPlan[];
+    /** Whether some of them are clients, and the run ends when those have. */
+    readonly endsWithClients: boolean;
+  };
 }
 
 /** A validated scenario file, with defaults filled in, hosts as numbers and shares as exact fractions. */
@@ -160,3 +169,17 @@ export type ScenarioFile = v.InferOutput<ReturnType<typeof createScenarioSchema>
     /** How many hosts only send the workload. They come last, and do not count for `cluster.nodes`. */
     readonly workloadHostCount?: number;
   };
+
+/** What a product adds to scenario files. It is handed to the parser, and the parsed file keeps it. */
+export interface FileExtension {
+  /** The schema checks the names of hosts, so they are read from content that is not validated yet. */
+  extendSchema(content: unknown): { fields: ExtensionFields; hostNames: readonly string[] | undefined };
+  /** Called once each field is valid. */
+  prepare(file: ScenarioFile): ScenarioFile;
+  check(file: ScenarioFile, reportError: ReportError): void;
+  /** Called last. States what the release that saved the file has left unsaid. */
+  migrate(file: ScenarioFile): ScenarioFile;
+  completeWorkload(plan: WorkloadPlan, file: ScenarioFile): WorkloadPlan;
+  /** Takes the place of `buildScenario`. */
+  build(file: ScenarioFile, seed: number): Scenario;
+}

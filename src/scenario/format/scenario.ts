@@ -7,7 +7,6 @@ import type { Act } from '../../sim/acts/act.ts';
 import { NETWORK_FAULTS } from '../../sim/acts/link-fault.ts';
 import type { WatchPlan, WorkloadPlan } from '../../sim/workloads/workload-plan.ts';
 import { isAtomicKind } from '../../sim/workloads/workload-plan.ts';
-import { toBaselineField } from '../baseline.ts';
 import { HEAL_ACT_NUMBER } from '../expand/acts.ts';
 import { NUMBERS_PER_ENTRY } from '../faults/expansion/expansion.ts';
 import { toLatencyField } from '../faults/links/latency.ts';
@@ -15,7 +14,6 @@ import { formatRatio } from '../fields/exact-ratio.ts';
 import { DEFAULT_STARTS } from '../file/cluster-fields.ts';
 import { listHostNames } from '../host-names.ts';
 import type { Scenario } from '../scenario.ts';
-import { isWorkloadHost } from '../services.ts';
 import { type Fields, toEntries, toEntry } from './acts.ts';
 import { renameHosts } from './rename-hosts.ts';
 
@@ -25,23 +23,25 @@ import { renameHosts } from './rename-hosts.ts';
  */
 export type FileStyle = 'readable' | 'exact';
 
-/** Converts a scenario back to the top-level fields of a scenario file: the inverse of `buildScenario`. */
-export function toFileFields(scenario: Scenario, style: FileStyle): Fields {
-  const { title, why, source, grading, seed, profile, settings, workload, expectations } = scenario;
-  // These are added whenever the file is read, and would be wrong once its settings are edited.
-  const settingRemarks = scenario.system?.listRemarks(scenario) ?? [];
-  const remarks = scenario.remarks.filter((remark) => !settingRemarks.includes(remark));
-  const hasServices = scenario.system !== undefined;
+/**
+ * Converts a scenario back to the top-level fields of a scenario file: the inverse of `buildScenario`.
+ * @param complete gets the omitted fields too, as undefined, so that it can place its own among them
+ */
+export function toFields(
+  scenario: Scenario,
+  style: FileStyle,
+  complete?: (fields: Fields, scenario: Scenario) => Fields,
+): Fields {
+  const { title, why, source, grading, seed, profile, settings, workload, expectations, remarks } = scenario;
   const isReadable = style === 'readable';
   const networkActs = isReadable ? scenario.acts.filter(isNetworkAct) : [];
   const healAct = scenario.acts.find((act) => isHealAct(act, scenario));
   const joins = toJoinEntries(scenario);
   const faultActs = scenario.acts.filter((act) => !networkActs.includes(act) && act !== healAct);
-  const needsBaseline = scenario.hosts.some(({ process }) => process?.state !== undefined);
   const hostNames = listHostNames(scenario);
   const faults = toEntries(faultActs, isReadable).map((entry) => renameHosts(entry, hostNames));
   const wantedByChecker = Object.fromEntries(expectations.map(({ checker, wanted }) => [checker, wanted]));
-  return omitUndefined({
+  const fields = {
     title,
     why: why === '' ? undefined : why,
     source: source === '' ? undefined : source,
@@ -52,37 +52,26 @@ export function toFileFields(scenario: Scenario, style: FileStyle): Fields {
     profile,
     settings: Object.keys(settings).length === 0 ? undefined : { ...settings },
     ...toProtocolField(scenario),
-    ...(hasServices && toServicesSections(scenario)),
-    race: (scenario.race ?? scenario.raceSettings) && { ...scenario.raceSettings, ...scenario.race },
-    blocking: scenario.blocking,
-    timeFrom: scenario.startup?.timeFrom,
     onError: scenario.onError,
-    cluster: hasServices ? undefined : toClusterSection(scenario),
+    cluster: toClusterSection(scenario),
     network: {
       ...scenario.network,
       latency: toLatencyField(scenario.network.latency),
       ...Object.assign({}, ...networkActs.map(toNetworkField)),
     },
-    workload:
-      workload === undefined
-        ? undefined
-        : { ...toWorkloadSection(workload), ...toWorkloadHostFields(scenario) },
+    workload: workload && toWorkloadSection(workload),
     faults: faultActs.length + joins.length === 0 ? undefined : [...faults, ...joins],
     ...toHealFields(scenario, healAct),
-    end: scenario.startup?.endsWithClients === true ? undefined : scenario.endTick,
+    end: scenario.endTick,
     recovery: scenario.recoveryTicks,
-    responses: scenario.workload && scenario.responses,
-    baseline:
-      hasServices && scenario.recoveryTicks !== undefined
-        ? toBaselineField(scenario.baseline) || needsBaseline
-        : undefined,
     expect: expectations.length === 0 ? undefined : wantedByChecker,
     finding: scenario.finding,
     remarks: remarks.length === 0 ? undefined : remarks,
-  });
+  };
+  return omitUndefined(complete?.(fields, scenario) ?? fields);
 }
 
-function omitUndefined(fields: Fields): Fields {
+export function omitUndefined(fields: Fields): Fields {
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
 }
 
@@ -140,42 +129,6 @@ function toClusterSection(scenario: Scenario): Fields {
     zones: zones.every((zone) => zone === 'none') ? undefined : zones,
     weights: weights.every((weight) => weight === 1) ? undefined : weights,
     names: clusterNames.includes(undefined) ? undefined : clusterNames,
-  });
-}
-
-/** Groups the hosts by service. Clients without a role are written as services, with an explicit start tick. */
-function toServicesSections({ hosts }: Scenario): Fields {
-  const services: Record<string, Fields> = {};
-  const clients: Record<string, Fields> = {};
-  for (const { process, startTick: start } of hosts) {
-    if (process === undefined || process.use === 'workload') continue;
-    const { service, role, reruns, templates, ...fields } = process;
-    const count = hosts.filter((host) => host.process?.service === service).length;
-    (role === undefined ? services : clients)[service] = {
-      ...fields,
-      ...templates,
-      ...(role === 'setup' && { setup: reruns ? 'rerun' : true }),
-      ...(count > 1 && { hosts: count }),
-      ...(start > 0 && { start }),
-    };
-  }
-  return { services, clients: Object.keys(clients).length === 0 ? undefined : clients };
-}
-
-function toWorkloadHostFields({ hosts, workload }: Scenario): Fields {
-  const ownHosts = hosts.filter(isWorkloadHost);
-  const plan = ownHosts[0]?.process;
-  if (plan?.use !== 'workload') return {};
-  const count = ownHosts.length === 1 ? undefined : ownHosts.length;
-  return omitUndefined({
-    target: workload?.target,
-    adapter: plan.adapter,
-    http: plan.http,
-    tcp: plan.tcp,
-    command: plan.cli,
-    grpc: plan.grpc,
-    hosts: count,
-    env: plan.env,
   });
 }
 

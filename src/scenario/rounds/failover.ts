@@ -9,9 +9,6 @@ export const MAX_FAILOVER_TICKS = 30_000;
 /** A system without a leader has no failover, but its hosts still need time to restart and to catch up. */
 export const MIN_FAILOVER_TICKS = 1000;
 
-/** The time for recovery, unless the scenario gives one or the failover is slow. */
-export const DEFAULT_RECOVERY_TICKS = 60_000;
-
 export const NO_FAILOVER = `no write succeeded for ${MAX_FAILOVER_TICKS / 1000} s while one host was unreachable`;
 
 export function describeFailover(failover: Failover): string {

@@ -1,6 +1,6 @@
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
-import { must } from '../../base/lib/assert.ts';
+import { assert, must } from '../../base/lib/assert.ts';
 import { catchError } from '../../base/lib/attempt.ts';
 import { quotePath } from '../../base/os/quote.ts';
 import { maskSecrets } from '../../base/os/secrets.ts';
@@ -14,6 +14,7 @@ import { RECOVERY_CHECKERS } from '../../scenario/expectation.ts';
 import { isChecked } from '../../scenario/promises.ts';
 import { listPermissions } from '../../scenario/rounds/limits.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
+import { findScripts } from '../../scenario/scenario.ts';
 import { relocateScenarioPaths } from '../../systems/protocol/load/relocate.ts';
 import { TracerError } from '../../systems/sandbox/tracer-error.ts';
 import { NO_FAULT } from '../nemesis/catalogue.ts';
@@ -65,6 +66,7 @@ export function describeReplay(
 ): { readonly command: string; readonly saved: readonly [file: string, text: string] } {
   const name = `${row}-${played.seed}-${formatHash(JSON.stringify(played.acts))}.json`;
   const file = join(dirname(finding), RUNS_FOLDER, name);
+  assert(findScripts(played) === undefined, 'a scenario with scripts is saved only as it was played');
   const moved = relocateScenarioPaths(played, resolve(cwd, source), resolve(cwd, file));
   return { command: `${command} run ${quotePath(file)}`, saved: [file, formatScenarioAsJson(moved)] };
 }

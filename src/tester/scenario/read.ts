@@ -3,14 +3,13 @@
 import * as runner from '../../runner/open/parse/scenario-file.ts';
 import type { ParsedTestcase } from '../../runner/open/parse/testcase.ts';
 import type { Baseline } from '../../scenario/baseline.ts';
-import { buildScenario } from '../../scenario/build.ts';
 import type { ScenarioFile } from '../../scenario/file/scenario-fields.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { ProcessPlan } from '../../scenario/services.ts';
 import { type RoundChoice, withRounds } from '../nemesis/plan/expand.ts';
 import { type BaselineNeeds, findBaselineNeeds } from './expand/baseline.ts';
 import { planServicesWithReruns } from './expand/services.ts';
-import { TESTER_EXTENSION } from './extension.ts';
+import { buildWithBaseline, TESTER_EXTENSION } from './extension.ts';
 
 declare module '../../runner/open/parse/testcase.ts' {
   interface ParsedTestcase {
@@ -38,7 +37,7 @@ export function readScenarioFile(text: string, fileName: string): ParsedScenario
     ...parsed,
     ...(plans.size === 0 ? {} : { services: [...plans.values()] }),
     build: (runSeed = seed, baseline, choice) =>
-      buildScenario(withRounds(content, choice), runSeed, baseline),
+      buildWithBaseline(withRounds(content, choice), runSeed, baseline),
     baselineNeeds: findBaselineNeeds(content),
   };
 }

@@ -4,6 +4,7 @@ import { listPossibleTargets } from '../../scenario/scenario.ts';
 import { startAtomicClients } from '../../sim/clients/atomic-clients.ts';
 import type { RequestQueue } from '../../sim/clients/request-queue.ts';
 import { isAtomicKind } from '../../sim/workloads/workload-plan.ts';
+import { watchProcesses } from './baseline/watch-processes.ts';
 import type { KernelNode } from './hosting/kernel-node.ts';
 import { ServiceHosting } from './hosting/service-hosting.ts';
 import type { ServicesCode } from './hosting/services-code.ts';
@@ -16,7 +17,7 @@ export function hostServices(code: ServicesCode, run: NewRun<KernelNode>): Servi
     scenario.workload?.target === undefined
       ? createQueue(run)
       : new WorkloadRequests(scenario, world, recorder);
-  planFinalReads(run, queue);
+  planFinalReads(run, queue, watchProcesses(world, scenario));
   const start = (): void => startClients(run, queue);
   const waitsForReady = scenario.startup?.timeFrom === 'ready';
   if (!waitsForReady) start();

@@ -1,5 +1,6 @@
 /** How the scenarios of services are shrunk. */
 
+import { assert } from '../../base/lib/assert.ts';
 import type { Failure } from '../../runner/explain/identity/failures.ts';
 import { removeActGroups, removeActsByKind } from '../../runner/shrink/act-groups.ts';
 import { removeCrashPoints } from '../../runner/shrink/crash-points.ts';
@@ -19,6 +20,7 @@ import {
 import { closeGaps, endEarlier, shortenFaults } from '../../runner/shrink/times.ts';
 import { RECOVERY_CHECKERS } from '../../scenario/expectation.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
+import { findScripts } from '../../scenario/scenario.ts';
 
 /** A process's random numbers depend on its host number, so after renumbering, the same failure may need another seed. */
 const EXTRA_SEEDS = 8;
@@ -41,11 +43,13 @@ export const SERVICES_SHRINKING: Shrinking = {
     ...LAST_PASSES,
   ],
   faultPasses: FAULT_PASSES.flatMap(adaptPass),
-  reduce: (scenario, options, reduce) =>
-    (scenario.recoveryTicks ?? 0) > 2 * MIN_SHORT_RECOVERY_TICKS &&
-    options.runs >= MIN_RUNS_FOR_SHORT_RECOVERY
+  reduce(scenario, options, reduce) {
+    assert(findScripts(scenario) === undefined, 'a scenario with scripts is shrunk only as it was played');
+    return (scenario.recoveryTicks ?? 0) > 2 * MIN_SHORT_RECOVERY_TICKS &&
+      options.runs >= MIN_RUNS_FOR_SHORT_RECOVERY
       ? reduceWithShortRecovery(scenario, options, reduce)
-      : reduce(scenario, options),
+      : reduce(scenario, options);
+  },
   // Only the failures of clusters are recorded as findings.
   describeOrigin: ({ roundLimits, recoveryTicks }, search, key) => {
     if (roundLimits) return { search, key };

@@ -19,7 +19,7 @@ function account(rows, expectations = []) {
     ].map((fields) => ({ ...fields, request, node: 1, tick: request })))
       for (const collector of [trace, clients]) collector.add(event);
   const workload = { kind: 'registers', target: ['db'], reads: { numerator: 1, denominator: 2 } };
-  return keepLedger({ scenario: { system: {}, workload, expectations }, trace, clients }, rows);
+  return keepLedger({ scenario: { hosts: [{ process: {} }], workload, expectations }, trace, clients }, rows);
 }
 
 const OTHERS = { operations: 4, judged: {}, excused: {}, unknown: 1, errors: 1, unjudged: 0 };

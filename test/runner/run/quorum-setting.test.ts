@@ -1,10 +1,10 @@
 import test from 'ava';
 import { formatSettings } from '../../../src/runner/explain/format-settings.ts';
 import { recordRun } from '../../../src/runner/explain/recording.ts';
+import { toFileFields } from '../../../src/runner/open/parse/format-scenario.ts';
 import { judge } from '../../../src/runner/run/judge.ts';
 import { simulate } from '../../../src/runner/run/simulate.ts';
 import { buildScenario } from '../../../src/scenario/build.ts';
-import { toFileFields } from '../../../src/scenario/format/scenario.ts';
 import type { RareEvent } from '../../../src/sim/trace/event.ts';
 import { resolveSettings } from '../../../src/store/node/profiles.ts';
 import { listRemarks } from '../../../src/store/simulated/idle-settings.ts';

@@ -6,6 +6,7 @@ import { groupActs } from '../../../src/runner/shrink/act-groups.ts';
 import { buildScenario } from '../../../src/scenario/build.ts';
 import { isBusyAct } from '../../../src/sim/acts/act.ts';
 import { prepareTestcase } from '../../../src/tester/load.ts';
+import { buildWithBaseline } from '../../../src/tester/scenario/extension.ts';
 import { parseScenario } from '../../../src/tester/scenario/read.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 import { playDry } from '../nemesis/play-dry.ts';
@@ -54,7 +55,7 @@ test('a long stall needs pause, a long hold needs partition, and both keep to ma
 
 test('short delays follow the measured failover, and not its floor', (t) => {
   const file = parseScenario(cluster('rounds: 1'), 'x.yaml');
-  t.is(buildScenario(file, 1, { failover: 1000, takeoverTicks: 400 }).roundLimits.busy.delayTicks, 20);
+  t.is(buildWithBaseline(file, 1, { failover: 1000, takeoverTicks: 400 }).roundLimits.busy.delayTicks, 20);
 });
 
 test('any three seeds in a row begin with a power failure of all, a stalled disk and a long partition', (t) => {

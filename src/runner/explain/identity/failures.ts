@@ -101,6 +101,6 @@ function createFailure(identity: FailureIdentity, row?: JudgedRow): Failure {
 
 /** Returns the system's explainer, if a failure of this checker needs a trail. */
 function findTrailExplainer(scenario: Scenario, checker: string | undefined): Explainer | undefined {
-  const explainer = scenario.system?.explainer;
+  const explainer = scenario.system?.code?.explainer;
   return explainer?.needsTrail(scenario, checker) ? explainer : undefined;
 }

@@ -1,6 +1,5 @@
 /** Parses a testcase, choosing the format by file extension: classic (`.conf`) or scenario (YAML or JSON). */
 
-import type { Baseline } from '../../../scenario/baseline.ts';
 import type { ScenarioFile } from '../../../scenario/file/scenario-fields.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { findSettingOfConfName, parseClassic } from '../../../store/classic/conf/testcase.ts';
@@ -19,7 +18,7 @@ export interface ParsedTestcase {
   /** The command of an external program that the hosts run. Its paths are relative to the testcase. */
   readonly command?: string;
   /** Builds the scenario. `seed` defaults to the file's seed, or else `DEFAULT_SEED`. */
-  readonly build: (seed?: number, baseline?: Baseline) => Scenario;
+  readonly build: (seed?: number) => Scenario;
 }
 
 /** Parses one testcase format. Throws a `ScenarioError` if the text is invalid. */

@@ -63,8 +63,8 @@ export function formatLabeled(label: string, text: string): readonly string[] {
 
 /** Returns one line with what the pass of a cluster leaves open. */
 export function listGaps(scenario: Scenario, tested: Coverage | undefined): readonly string[] {
-  const { recoveryTicks, expectations, baseline } = scenario;
-  const { reading = Infinity, denying = 0 } = baseline?.norm ?? {};
+  const { recoveryTicks, expectations, system } = scenario;
+  const { reading = Infinity, denying = 0 } = system?.findNorm(scenario) ?? {};
   const gaps = [
     ...USUAL_FAULTS.filter((name) => !hadFault(tested, name)).map((name) => `${name}s`),
     ...(tested?.busy?.burstOperations || !scenario.roundLimits ? [] : ['bursts']),

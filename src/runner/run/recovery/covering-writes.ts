@@ -7,13 +7,14 @@ import { mapTogether } from '../../../base/lib/script.ts';
 import type { KeyReadBack } from '../../../check/recovery/read-back.ts';
 import { Members } from '../../../scenario/members.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
+import { listServerHosts } from '../../../scenario/scenario.ts';
 import type { ClusterClient } from '../../../sim/clients/cluster-client.ts';
 
 /** A shard with one host's share of randomly placed keys is missed with a chance below e^-4, or 2 %. */
 export const KEYS_PER_HOST = 4;
 
 export function countCoveringKeys(scenario: Scenario): number {
-  return scenario.system?.countCoveringKeys?.(scenario) ?? 1;
+  return scenario.system ? KEYS_PER_HOST * listServerHosts(scenario).length : 1;
 }
 
 /** The oldest keys have been through the most faults. */
@@ -37,7 +38,8 @@ export class CoveringWrites {
     oldKeys?: readonly string[],
     members = new Members(scenario),
   ) {
-    const norm = scenario.baseline?.norm && members.scale(scenario.baseline.norm);
+    const usual = scenario.system?.findNorm(scenario);
+    const norm = usual && members.scale(usual);
     this.#doubtfulHosts = norm?.writing === 1 ? members.listTargets('unknown') : [];
     this.#client = client;
     this.#clientCount = must(scenario.workload, 'a workload').clients;

@@ -5,7 +5,7 @@ import type { HostState } from '../../../check/recovery/states.ts';
 import { checkStates } from '../../../check/recovery/states.ts';
 import type { Judgement } from '../../../check/trace/witness.ts';
 import { undecided } from '../../../check/verdict.ts';
-import { DEFAULT_RECOVERY_TICKS } from '../../../scenario/rounds/failover.ts';
+import { DEFAULT_RECOVERY_TICKS } from '../../../scenario/expectation.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { findSecondCommand } from '../../../scenario/shell-syntax.ts';
 import { groupStateHosts } from '../../../scenario/state-groups.ts';

@@ -17,18 +17,15 @@ import { listAccesses } from './judge-recovery.ts';
 /** So many attempts without a success are not chance. */
 const MANY_ATTEMPTS = 16;
 
-export function judgeLoad(trace: TraceIndex, scenario: Scenario): Judgement {
-  const { obstacle, reasons = [], lines } = scenario.baseline ?? {};
+/** @param hasWorked whether a run without faults has shown that the workload's functions succeed */
+export function judgeLoad(trace: TraceIndex, scenario: Scenario, hasWorked = false): Judgement {
   const fail = (reason: string): Judgement => ({ verdict: undecided(reason), seen: reason });
-  if (obstacle !== undefined) return fail(obstacle.problem);
-  if (reasons.length > 0) return fail(reasons.join('; '));
   const accesses = listAccesses(trace, scenario);
   const judgement = checkWorkload(trace, accesses, scenario.hosts);
   if (judgement.verdict.kind !== 'holds') return judgement;
-  const idle = listIdleFunctions(trace, scenario, accesses);
-  // What has worked in the baseline can only have been kept out by this seed's faults, and another seed can make up for it.
-  if (lines !== undefined && idle[0] !== undefined)
-    return { verdict: vacuous(idle[0].reason), seen: idle[0].reason };
+  const idle = listIdleFunctions(trace, scenario, accesses, hasWorked);
+  // What has worked before can only have been kept out by this seed's faults, and another seed can make up for it.
+  if (hasWorked && idle[0] !== undefined) return { verdict: vacuous(idle[0].reason), seen: idle[0].reason };
   const hopeless = idle.find(({ attempts }) => attempts >= MANY_ATTEMPTS);
   return hopeless === undefined ? judgement : fail(hopeless.reason);
 }
@@ -79,6 +76,7 @@ export function listIdleFunctions(
   trace: TraceIndex,
   scenario: Scenario,
   accesses: readonly Access[] = listAccesses(trace, scenario),
+  hasWorked = false,
 ): readonly IdleFunction[] {
   const plan = must(scenario.workload, 'a workload');
   const uses = listUses(trace, scenario, accesses);
@@ -90,8 +88,7 @@ export function listIdleFunctions(
     const own = uses.filter((use) => use.name === name);
     // A few writes may all meet a condition that does not hold.
     const declinedCount = own.filter(({ isDeclined }) => isDeclined).length;
-    const isChance =
-      scenario.baseline?.lines !== undefined && declinedCount > 0 && declinedCount < MANY_ATTEMPTS;
+    const isChance = hasWorked && declinedCount > 0 && declinedCount < MANY_ATTEMPTS;
     if (isChance || own.some(({ outcome }) => outcome === 'ok')) return [];
     const error = trace.lastErrors.get(name);
     const reason =

@@ -1,7 +1,6 @@
 /** Runs a scenario with some packets lost or late, and collects what is needed to derive more such runs. */
 
 import type { Scenario } from '../../../scenario/scenario.ts';
-import { findCode } from '../../../scenario/scenario.ts';
 import type { SinglePacket } from '../../../sim/acts/link-fault.ts';
 import type { TraceEvent } from '../../../sim/trace/event.ts';
 import { hostNumber } from '../../../sim/world/node-ids.ts';
@@ -9,6 +8,7 @@ import type { JudgedRun } from '../../run/judge.ts';
 import { runAndJudge } from '../../run/judge-run.ts';
 import { PacketTracker, type TrackedPacket } from '../../run/packet-tracker.ts';
 import { runUntilFailure } from '../../run/run-until-failure.ts';
+import { findCode } from '../../run/scenario-kind.ts';
 import { addPacketFaults } from '../../shrink/packets.ts';
 
 /** A packet that is lost or delayed. */

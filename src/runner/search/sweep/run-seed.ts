@@ -126,7 +126,7 @@ function runScenario(
   const run = runToIdentify(scenario, failedCheckers);
   const { judged, points, digest, unreachedGoals, tested, watched } = run;
   // Only an explainer runs a seed again.
-  if (judged.met === 'no' && scenario.system?.explainer) onRepeat?.();
+  if (judged.met === 'no' && scenario.system?.code?.explainer) onRepeat?.();
   const checks = withoutIdleRows(judged.rows);
   const missedPoints = points?.rows.filter(isMissed) ?? [];
   const vacuous = [...tallyRun(run).idle, ...unreachedGoals, ...listIdleActions(tested)];

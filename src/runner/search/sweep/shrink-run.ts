@@ -31,7 +31,7 @@ export function shrinkFailure(
 ): ShrunkTestcase {
   const key = shortenKey(formatKey(failure.identity));
   const earlier =
-    scenario.finding ?? scenario.system?.shrinking?.describeOrigin(scenario, basename(file), key);
+    scenario.finding ?? scenario.system?.code?.shrinking?.describeOrigin(scenario, basename(file), key);
   const isSame =
     earlier?.key === key ||
     listPreviousKeys(failure.identity).some((one) => shortenKey(one) === earlier?.key);

@@ -6,12 +6,12 @@ import { identifyError, identifyRow, replayLoss } from '../../../runner/explain/
 import type { JudgedRow } from '../../../runner/run/judge.ts';
 import { playRun } from '../../../runner/run/judge-run.ts';
 import { listIdleActions } from '../../../runner/run/recovery/coverage.ts';
+import { findCode } from '../../../runner/run/scenario-kind.ts';
 import { type Tally, tallyRun } from '../../../runner/run/tally.ts';
 import { formatKey, type ReleasedKeys } from '../../../runner/search/accepted/failure-key.ts';
 import { formatReleasedExploreKey, listPreviousKeys } from '../../../runner/search/accepted/released-keys.ts';
 import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY } from '../../../scenario/faults/expansion/expansion.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
-import { findCode } from '../../../scenario/scenario.ts';
 import { nameServiceHosts } from '../../../scenario/services.ts';
 import type { Act } from '../../../sim/acts/act.ts';
 import {

@@ -127,6 +127,6 @@ export function collectFaultFacts(
     hasPreemption: acts.some(({ kind }) => kind === 'preempt'),
     hasWithholding: acts.some(({ kind }) => kind === 'withhold'),
     hasFaultyDisk: events.some((event) => event.kind === 'disk-changed' && `${event.fault}` in DISK_GAPS),
-    idleFunctions: listIdleFunctions(trace, scenario),
+    idleFunctions: listIdleFunctions(trace, scenario, undefined, scenario.baseline?.lines !== undefined),
   };
 }

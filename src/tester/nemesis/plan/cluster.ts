@@ -1,6 +1,5 @@
 /** Which hosts the rounds of a scenario may hit, and with which faults. */
 
-import { must } from '../../../base/lib/assert.ts';
 import { majorityOf } from '../../../base/lib/numbers.ts';
 import { getLargerQuorum } from '../../../base/model/quorums.ts';
 import { listActions, listMembers } from '../../../scenario/actions.ts';
@@ -20,7 +19,7 @@ import { drawEntries, numberEntries } from './forms.ts';
 const DEFAULT_KINDS: readonly SwarmKind[] = ['crash', 'kill', 'pause', 'partition', 'disk'];
 
 export function planServiceHosts(file: ScenarioFile): readonly HostPlan[] {
-  return must(file.extension, 'an extension').planHosts(file);
+  return file.system?.hosts ?? [];
 }
 
 export function describeCluster(file: ScenarioFile, swarm: SwarmRanges): RoundCluster {
@@ -74,7 +73,7 @@ export function needsFailover(file: ScenarioFile): boolean {
 function sortHosts(
   file: ScenarioFile,
 ): Pick<RoundCluster, 'targets' | 'servers'> & { readonly victims: readonly (readonly number[])[] } {
-  const { services } = file;
+  const { services, targetServices: targetNames = [] } = file;
   if (services === undefined) {
     const hosts = listHosts({ hostCount: file.cluster.nodes });
     return { targets: hosts, servers: hosts, victims: [hosts] };
@@ -83,7 +82,6 @@ function sortHosts(
   const findHosts = (names: readonly string[]): readonly number[] =>
     plans.flatMap(({ number, process }) => (process && names.includes(process.service) ? [number] : []));
   const names = Object.keys(services);
-  const targetNames = must(file.extension, 'an extension').listTargets(file);
   const others = names.filter((name) => !targetNames.includes(name));
   // Services of one host each, such as node1, node2 and node3, count as one cluster.
   const singles = others.filter((name) => findHosts([name]).length === 1);

@@ -8,12 +8,12 @@ import type { Baseline } from '../../../scenario/baseline.ts';
 import { expandEntries } from '../../../scenario/expand/acts.ts';
 import { CONVERGE_TICKS } from '../../../scenario/expand/schedule.ts';
 import { planWorkload } from '../../../scenario/expand/workload.ts';
+import { DEFAULT_RECOVERY_TICKS } from '../../../scenario/expectation.ts';
 import { SwarmRandom } from '../../../scenario/faults/draw/swarm-random.ts';
 import type { FaultEntry } from '../../../scenario/faults/entry-types.ts';
 import type { SwarmKind } from '../../../scenario/faults/swarm-kinds.ts';
 import type { ScenarioFile } from '../../../scenario/file/scenario-fields.ts';
 import {
-  DEFAULT_RECOVERY_TICKS,
   describeFailover,
   MAX_FAILOVER_TICKS,
   MIN_FAILOVER_TICKS,
@@ -31,6 +31,8 @@ import { mixRounds, selectRow } from './select.ts';
 
 declare module '../../../scenario/file/scenario-fields.ts' {
   interface ExtensionSections {
+    /** The services that the workload goes to. */
+    readonly targetServices?: readonly string[];
     /** Set for a file with `swarm.rounds`. */
     readonly expandRounds?: (file: ScenarioFile, seed: number, baseline: Baseline) => ScenarioFile;
     /** Set once they have been expanded. */

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { must } from '../../../base/lib/assert.ts';
 import { tryParseJson } from '../../../base/lib/json.ts';
 import { INSTALL_ROOT } from '../../../base/os/home.ts';
+import type { SystemCode } from '../../../runner/external-system.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import type { ProcessPlan } from '../../../scenario/services.ts';
 import type { ServicesCode } from '../../services/hosting/services-code.ts';
@@ -55,8 +56,8 @@ function withPlans(
   change: (resolved: ProcessPlan, written: ProcessPlan) => ProcessPlan,
 ): Scenario {
   const system = must(scenario.system, 'services');
-  const original = system.code as ServicesCode;
-  const code: ServicesCode = {
+  const original = system.code as ServicesCode & SystemCode;
+  const code: typeof original = {
     ...original,
     resolvePlan: (written) => change(original.resolvePlan(written), written),
   };

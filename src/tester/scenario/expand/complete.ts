@@ -1,14 +1,19 @@
-/** Adds what the tester's fields say to the workload and the scenario that `sim` has planned. */
+/** Adds what the tester's fields say to the workload and the scenario that `scenario` has planned. */
 
 import type { Baseline } from '../../../scenario/baseline.ts';
+import { planScenario } from '../../../scenario/build.ts';
 import { RECOVERY_CHECKERS, UNCHECKED } from '../../../scenario/expectation.ts';
-import type { FileExtension } from '../../../scenario/extension.ts';
+import { SwarmRandom } from '../../../scenario/faults/draw/swarm-random.ts';
 import type { ScenarioFile } from '../../../scenario/file/scenario-fields.ts';
+import { describeFailover } from '../../../scenario/rounds/failover.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { splitRaceField } from '../../../scenario/services.ts';
+import { randomizeSwarm } from '../../../scenario/swarm.ts';
 import { isAtomicKind, ONCE_SHARE, type WorkloadPlan } from '../../../sim/workloads/workload-plan.ts';
+import { listSettingRemarks } from '../setting-remarks.ts';
+import { drawServiceFaults } from '../swarm/service-swarm.ts';
 import { lengthenTimeout, withBaseline } from './baseline.ts';
-import { planStartup } from './services.ts';
+import { planServicesWithReruns, planStartup } from './services.ts';
 import { listTargets } from './workload-hosts.ts';
 
 /** These are in the plans of the workload's hosts. */
@@ -38,17 +43,20 @@ export function completeWorkload(plan: WorkloadPlan, file: ScenarioFile): Worklo
   };
 }
 
-export const completeScenario: FileExtension['completeScenario'] = (
-  planned,
-  { written, drawn },
-  measured,
-) => {
-  const { workload, network, system, seed } = planned;
+/** @param measured for a file that `findBaselineNeeds` names */
+export function completeScenario(written: ScenarioFile, seed: number, measured?: Baseline): Scenario {
+  const drawn = randomizeSwarm(written, seed, (file) => addOwnFaults(file, seed, measured));
+  const planned = planScenario(written, drawn, seed);
+  const { workload, network } = planned;
+  const { system } = drawn;
+  // A fault that the swarm has drawn may make a set-up client run again.
+  const hosts = system ? planServicesWithReruns(drawn) : planned.hosts;
   const { addresses, reads, batches } = drawn.network;
   const startup = planStartup(drawn);
   const stalls = drawn.network.stalls ?? getDefaultStalls(drawn, startup, seed);
   const scenario: Scenario = {
     ...planned,
+    hosts,
     ...(startup && { startup }),
     ...(drawn.race && splitRaceField(drawn.race)),
     ...(drawn.blocking && { blocking: drawn.blocking }),
@@ -66,12 +74,20 @@ export const completeScenario: FileExtension['completeScenario'] = (
     ...(system && drawn.swarm && drawn.heal === undefined && { hasDefaultHeal: true }),
     ...(system && drawn.roundLimits && { roundLimits: drawn.roundLimits }),
     ...(drawn.responses && { responses: drawn.responses }),
-    remarks: [...planned.remarks, ...(system?.listRemarks(planned) ?? [])],
+    remarks: [...planned.remarks, ...listSettingRemarks({ hosts })],
+    ...(measured?.failover !== undefined && { swarmRemarks: [describeFailover(measured.failover)] }),
   };
   const baseline: Baseline | undefined =
     typeof drawn.baseline === 'object' ? { ...measured, norm: drawn.baseline } : measured;
-  return baseline === undefined ? scenario : withBaseline(scenario, baseline);
-};
+  return system && baseline ? withBaseline(scenario, baseline) : scenario;
+}
+
+function addOwnFaults(file: ScenarioFile, seed: number, baseline: Baseline = {}): ScenarioFile | undefined {
+  const { expandRounds, services, swarm, faults } = file;
+  if (expandRounds !== undefined) return expandRounds(file, seed, baseline);
+  if (services === undefined || swarm === undefined) return undefined;
+  return { ...file, faults: [...faults, ...drawServiceFaults(file, swarm, new SwarmRandom(seed))] };
+}
 
 /** The first seed shows an application at its best. */
 function getDefaultStalls(

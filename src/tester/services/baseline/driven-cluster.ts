@@ -3,11 +3,12 @@
 import { assert, must } from '../../../base/lib/assert.ts';
 import type { Script } from '../../../base/lib/script.ts';
 import { runScript, sleep } from '../../../base/lib/script.ts';
+import { findCode } from '../../../runner/run/scenario-kind.ts';
 import { openSimulation } from '../../../runner/run/simulation.ts';
 import { createRecorder } from '../../../runner/run/trace.ts';
 import { MAX_FAILOVER_TICKS } from '../../../scenario/rounds/failover.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
-import { findCode, listTargetHosts } from '../../../scenario/scenario.ts';
+import { listTargetHosts } from '../../../scenario/scenario.ts';
 import { runsApplication } from '../../../scenario/services.ts';
 import type { ClusterClient } from '../../../sim/clients/cluster-client.ts';
 import { RequestQueue } from '../../../sim/clients/request-queue.ts';

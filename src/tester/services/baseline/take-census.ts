@@ -62,7 +62,7 @@ export function createCensusReads({ scenario, simulation, queue, recorder }: Dri
     simulation.world,
     queue,
     recorder,
-    watchProcesses(simulation.world),
+    watchProcesses(simulation.world, scenario),
   );
 }
 

@@ -3,10 +3,10 @@
 import { must } from '../../../base/lib/assert.ts';
 import { catchError } from '../../../base/lib/attempt.ts';
 import type { Stop } from '../../../runner/explain/steps/line.ts';
+import { findCode } from '../../../runner/run/scenario-kind.ts';
 import { closeSimulation, openSimulation } from '../../../runner/run/simulation.ts';
 import { createRecorder } from '../../../runner/run/trace.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
-import { findCode } from '../../../scenario/scenario.ts';
 import { type Host, isRunning } from '../../../sim/world/host.ts';
 import type { World } from '../../../sim/world/world.ts';
 import { withoutSnapshots } from '../../../systems/process/snapshot-switch.ts';

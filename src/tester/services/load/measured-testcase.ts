@@ -21,6 +21,10 @@ import { rescueLogs } from '../report/rescue-logs.ts';
 import { createProgressNotes } from './progress-notes.ts';
 
 declare module '../../../runner/open/testcase.ts' {
+  interface TestcaseText {
+    /** Set once it has been measured. */
+    readonly baseline?: Baseline;
+  }
   interface Testcase {
     /** For services with rounds: builds the scenario with other rounds, and with the same baseline and snapshots. */
     readonly buildWith?: (seed: number, choice: RoundChoice) => Scenario;
@@ -64,6 +68,7 @@ export function withMeasurement(testcase: UnmeasuredTestcase, needs: BaselineNee
     ...testcase,
     unmeasured: { needs, source },
     measureHere,
+    isBlocked: () => getBaseline().obstacle !== undefined,
     measureWith: async (measure) => {
       if (baseline === undefined && hasServices()) baseline = await measure(source);
     },

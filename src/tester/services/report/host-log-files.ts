@@ -1,5 +1,4 @@
-import type { RunFolder } from '../../../runner/open/run-folder.ts';
-import type { HostLogs } from '../../../runner/open/run-plan.ts';
+import type { HostLogs, LogFolder } from '../../../runner/external-system.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { nameServiceHosts } from '../../../scenario/services.ts';
 import type { DiskObserver } from '../../../sim/trace/disk-event.ts';
@@ -14,7 +13,7 @@ export class HostLogFiles implements HostLogs {
   readonly observer: SocketObserver | undefined;
   readonly #files: readonly LineBuffer[];
 
-  constructor(folder: RunFolder, { hosts, acts, roundLimits }: Scenario) {
+  constructor(folder: LogFolder, { hosts, acts, roundLimits }: Scenario) {
     this.#files = nameServiceHosts(hosts).map((name) => new LineBuffer(folder.open(`${name}.log`)));
     const disks: DiskObserver = {
       followsChanges: false,

@@ -25,7 +25,7 @@ export function rescueLogs<Result>(
   play: (onEvent?: (event: RareEvent) => void) => Result,
 ): Result {
   const temporary =
-    folder && scenario.system?.openHostLogs && attempt(() => mkdtempSync(join(tmpdir(), 'orrery-logs-')));
+    folder && scenario.system?.code && attempt(() => mkdtempSync(join(tmpdir(), 'orrery-logs-')));
   if (!temporary) return play();
   const names = nameServiceHosts(scenario.hosts);
   // In its own session, the shell does not get the Ctrl-C. Without a shell, the run just goes on.

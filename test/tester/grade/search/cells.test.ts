@@ -238,7 +238,7 @@ test('a graded run checks all promises, and the columns that the scenario turns 
 test('transactions promise their strongest level by default, and registers nothing', (t) => {
   const lists = { workload: { kind: 'list-append' }, expectations: [] };
   t.is(findPromise(lists, 'txn-list-append'), 'strict-serializable');
-  t.is(findPromise({ system: SCENARIO.system, expectations: [] }, 'register'), undefined);
+  t.is(findPromise({ hosts: SCENARIO.hosts, expectations: [] }, 'register'), undefined);
   t.is(findPromise(expecting('register', 'holds'), 'register'), 'linearizable');
   t.is(findPromise(SCENARIO, 'register'), 'regular');
   t.is(findPromise(SCENARIO, 'recovery'), 'holds');

@@ -10,9 +10,9 @@ import {
   LEAVE,
 } from '../../../../scenario/actions.ts';
 import type { HostNames } from '../../../../scenario/addresses.ts';
+import { DEFAULT_RECOVERY_TICKS } from '../../../../scenario/expectation.ts';
 import type { Members } from '../../../../scenario/members.ts';
 import { isUnchecked } from '../../../../scenario/promises.ts';
-import { DEFAULT_RECOVERY_TICKS } from '../../../../scenario/rounds/failover.ts';
 import type { Scenario } from '../../../../scenario/scenario.ts';
 import type { ActionPlan } from '../../../../scenario/services.ts';
 import { runsApplication, type StateGoal } from '../../../../scenario/services.ts';

@@ -7,7 +7,7 @@ import type { Script } from '../../../../base/lib/script.ts';
 import { mapTogether, sleep } from '../../../../base/lib/script.ts';
 import { key as toKey } from '../../../../base/model/ids.ts';
 import type { Operation } from '../../../../base/model/operation.ts';
-import { DEFAULT_RECOVERY_TICKS } from '../../../../scenario/rounds/failover.ts';
+import { DEFAULT_RECOVERY_TICKS } from '../../../../scenario/expectation.ts';
 import type { Scenario } from '../../../../scenario/scenario.ts';
 import { listTargetHosts } from '../../../../scenario/scenario.ts';
 import { createFirstWrite, drawRandomValue } from '../../../../sim/clients/draw-operation.ts';

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { toFileFields } from '../../../../../src/scenario/format/scenario.ts';
+import { toFileFields } from '../../../../../src/runner/open/parse/format-scenario.ts';
 import { formatStore } from '../../baseline/hooked-store.ts';
 import { loadCluster, runCluster } from '../small-cluster.ts';
 

@@ -1,0 +1,92 @@
+/** How a scenario of services is saved as a file. */
+
+import { assert } from '../../base/lib/assert.ts';
+import type { ScenarioFormat } from '../../runner/external-system.ts';
+import { toBaselineField } from '../../scenario/baseline.ts';
+import type { Fields } from '../../scenario/format/acts.ts';
+import { omitUndefined } from '../../scenario/format/scenario.ts';
+import { findScripts, type Scenario } from '../../scenario/scenario.ts';
+import { isWorkloadHost } from '../../scenario/services.ts';
+import { listSettingRemarks } from './setting-remarks.ts';
+
+export const SERVICES_FORMAT: Omit<ScenarioFormat, 'extension'> = {
+  completeFields,
+  toStated(scenario) {
+    assert(findScripts(scenario) === undefined, 'a scenario with scripts is saved only as it was played');
+    const { hasDefaultHeal: _, roundLimits: _limits, baseline, ...stated } = scenario;
+    const norm = toBaselineField(baseline);
+    return { ...stated, norm: typeof norm === 'object' && norm };
+  },
+  // The effect of these fields depends on the seed, a measurement or a later release.
+  listKeptFields: ({ baseline }) => [
+    ...['savedBy', 'seed', 'network', 'stalls', 'baseline'],
+    ...(toBaselineField(baseline) === true ? ['timeout'] : []),
+  ],
+};
+
+function completeFields(fields: Fields, scenario: Scenario): Fields {
+  const { race, raceSettings, blocking, startup, workload, responses, recoveryTicks, baseline } = scenario;
+  // These are added whenever the file is read, and would be wrong once its settings are edited.
+  const settingRemarks = listSettingRemarks(scenario);
+  const remarks = scenario.remarks.filter((remark) => !settingRemarks.includes(remark));
+  const needsBaseline = scenario.hosts.some(({ process }) => process?.state !== undefined);
+  const following: Readonly<Record<string, Fields>> = {
+    settings: {
+      ...toServicesSections(scenario),
+      race: (race ?? raceSettings) && { ...raceSettings, ...race },
+      blocking,
+      timeFrom: startup?.timeFrom,
+    },
+    recovery: {
+      responses: workload && responses,
+      baseline: recoveryTicks === undefined ? undefined : toBaselineField(baseline) || needsBaseline,
+    },
+  };
+  const entries = Object.entries(fields).flatMap((entry) => [
+    entry,
+    ...Object.entries(following[entry[0]] ?? {}),
+  ]);
+  return {
+    ...Object.fromEntries(entries),
+    cluster: undefined,
+    workload: workload && { ...(fields['workload'] as Fields), ...toWorkloadHostFields(scenario) },
+    end: startup?.endsWithClients ? undefined : scenario.endTick,
+    remarks: remarks.length === 0 ? undefined : remarks,
+  };
+}
+
+/** Groups the hosts by service. Clients without a role are written as services, with an explicit start tick. */
+function toServicesSections({ hosts }: Scenario): Fields {
+  const services: Record<string, Fields> = {};
+  const clients: Record<string, Fields> = {};
+  for (const { process, startTick: start } of hosts) {
+    if (process === undefined || process.use === 'workload') continue;
+    const { service, role, reruns, templates, ...fields } = process;
+    const count = hosts.filter((host) => host.process?.service === service).length;
+    (role === undefined ? services : clients)[service] = {
+      ...fields,
+      ...templates,
+      ...(role === 'setup' && { setup: reruns ? 'rerun' : true }),
+      ...(count > 1 && { hosts: count }),
+      ...(start > 0 && { start }),
+    };
+  }
+  return { services, clients: Object.keys(clients).length === 0 ? undefined : clients };
+}
+
+function toWorkloadHostFields({ hosts, workload }: Scenario): Fields {
+  const ownHosts = hosts.filter(isWorkloadHost);
+  const plan = ownHosts[0]?.process;
+  if (plan?.use !== 'workload') return {};
+  const count = ownHosts.length === 1 ? undefined : ownHosts.length;
+  return omitUndefined({
+    target: workload?.target,
+    adapter: plan.adapter,
+    http: plan.http,
+    tcp: plan.tcp,
+    command: plan.cli,
+    grpc: plan.grpc,
+    hosts: count,
+    env: plan.env,
+  });
+}

@@ -1,0 +1,123 @@
+/** Judges a run of services: with the checkers that they always need, and with what their baseline has shown. */
+
+import { checkFinalAgreement } from '../../../check/recovery/checkers.ts';
+import { checkWatchOrder } from '../../../check/recovery/watch-order.ts';
+import { checkExercised } from '../../../check/trace/exercised.ts';
+import type { TraceIndex } from '../../../check/trace/trace-index.ts';
+import type { Judgement } from '../../../check/trace/witness.ts';
+import { undecided } from '../../../check/verdict.ts';
+import type { Checker, JudgedRow, SystemJudge } from '../../../runner/run/judge.ts';
+import {
+  isSkippedSetUp,
+  listCaveats,
+  listSkippedSetUps,
+  type Warning,
+} from '../../../runner/run/list-caveats.ts';
+import { listExpectations } from '../../../runner/run/list-expectations.ts';
+import { countAction, judgeFutileActions } from '../../../runner/run/recovery/count-actions.ts';
+import { judgePanics } from '../../../runner/run/recovery/judge-panics.ts';
+import { byFinalReads, listAccesses } from '../../../runner/run/recovery/judge-recovery.ts';
+import { addStates } from '../../../runner/run/recovery/judge-states.ts';
+import { judgeLoad } from '../../../runner/run/recovery/judge-workload.ts';
+import { listBaselineRemarks } from '../../../scenario/baseline.ts';
+import type { CheckerName } from '../../../scenario/expectation.ts';
+import { isUnchecked } from '../../../scenario/promises.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
+import type { RareEvent } from '../../../sim/trace/event.ts';
+
+/** These mean something even if the workload cannot read what it writes. */
+const CHECKERS_WITHOUT_VALUES: readonly CheckerName[] = ['workload', 'no-panic', 'fully-simulated', 'always'];
+
+/** These replace the checkers of the same names. */
+const CHECKERS: Partial<Record<CheckerName, Checker>> = {
+  watches: ({ trace, scenario }) => checkWatchOrder(trace, listAccesses(trace, scenario)),
+  exercised: ({ trace, scenario }) =>
+    (trace.untested.length === 0 && judgeFutileActions(trace, scenario)) || checkExercised(trace),
+  workload: ({ trace, scenario }) => judgeMeasuredLoad(trace, scenario),
+  convergence: byFinalReads((run, { scenario }) => addStates(checkFinalAgreement(run), run, scenario)),
+};
+
+export function createServicesJudge(scenario: Scenario): SystemJudge {
+  const { baseline, acts, roundLimits } = scenario;
+  const notes: Warning[] = [];
+  const skippedSetUps: RareEvent[] = [];
+  return {
+    remarks: listBaselineRemarks(scenario),
+    add(event) {
+      if (event.kind === 'noted' && (event.note.kind === 'warned' || event.note.kind === 'not-simulated'))
+        notes.push(event.note);
+      if (isSkippedSetUp(event)) skippedSetUps.push(event);
+    },
+    check: (trace, run) =>
+      listExpectations(scenario, trace, (isJudged) => listOwnCheckers(trace, scenario, isJudged))
+        .filter(
+          ({ checker }) => baseline?.obstacle === undefined || CHECKERS_WITHOUT_VALUES.includes(checker),
+        )
+        .flatMap((expectation) => run(expectation, CHECKERS[expectation.checker]))
+        .map((row) => addBaselineFailure(row, scenario)),
+    listCaveats(trace, guessed, met) {
+      const crashes =
+        judgesPanics(scenario) && !isUnchecked(scenario, 'no-panic')
+          ? (judgePanics(trace, scenario).caveats ?? [])
+          : undefined;
+      return [
+        ...listCaveats(scenario, notes, guessed, crashes),
+        ...(met === 'no' ? listSkippedSetUps(scenario, skippedSetUps) : []),
+      ];
+    },
+    countActions(trace) {
+      const actions = [...(roundLimits?.actions ?? []), ...acts.filter((act) => act.kind === 'action')];
+      const counts = actions.map(({ name }) => [name, countAction(trace, scenario, name)] as const);
+      return counts.length > 0 ? Object.fromEntries(counts) : undefined;
+    },
+  };
+}
+
+function listOwnCheckers(trace: TraceIndex, scenario: Scenario, isJudged: boolean): readonly CheckerName[] {
+  const { hosts, workload, race, system, baseline } = scenario;
+  const hasAssertions =
+    system?.code?.hasAlways || trace.passedAssertions.size + trace.failedAssertions.length > 0;
+  const hasPanic = judgesPanics(scenario) && judgePanics(trace, scenario).verdict.kind === 'broken';
+  const needs = [
+    ['clients', hosts.some(({ process }) => process?.role !== undefined)],
+    ['watches', workload?.watch && workload.target],
+    ['races', race],
+    // Assertions are checked if there are any, or if nothing else would judge the run.
+    ['always', hasAssertions || !(isJudged || hosts.some(({ process }) => process?.role === 'client'))],
+    ['no-panic', hasPanic || baseline?.failures?.some(({ checker }) => checker === 'no-panic')],
+    ['exercised', judgeFutileActions(trace, scenario)],
+    ['workload', workload?.target && judgeMeasuredLoad(trace, scenario).verdict.kind !== 'holds'],
+  ] as const;
+  return needs.flatMap(([checker, isNeeded]) => (isNeeded ? [checker] : []));
+}
+
+function judgesPanics({ baseline, onError }: Scenario): boolean {
+  return baseline?.norm !== undefined && onError === undefined;
+}
+
+function judgeMeasuredLoad(trace: TraceIndex, scenario: Scenario): Judgement {
+  const { obstacle, reasons = [], lines } = scenario.baseline ?? {};
+  const seen = obstacle?.problem ?? reasons.join('; ');
+  return seen === '' ? judgeLoad(trace, scenario, lines !== undefined) : { verdict: undecided(seen), seen };
+}
+
+/** A store that has failed without any fault does not pass just because this seed has missed the failure. */
+function addBaselineFailure(row: JudgedRow, { baseline }: Scenario): JudgedRow {
+  const failure = baseline?.failures?.find(({ checker }) => checker === row.checker);
+  if (failure === undefined || row.verdict === 'broken') return row;
+  const { checker, why, ...identity } = failure;
+  const witness = {
+    ...identity,
+    why: `in the baseline, without any fault, ${why}`,
+    events: [],
+    isOfBaseline: true as const,
+  };
+  return {
+    checker,
+    wanted: row.wanted,
+    verdict: 'broken',
+    met: false,
+    seen: 'failed in the baseline, but not in this run',
+    witness,
+  };
+}
