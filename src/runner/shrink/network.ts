@@ -3,7 +3,7 @@
 import { getHostFault } from '../../scenario/faults/host-faults.ts';
 import { getLinkFault } from '../../scenario/faults/link-faults.ts';
 import { estimateMaxLatency } from '../../scenario/faults/links/latency.ts';
-import { getAimedSeverity, type Severity } from '../../scenario/faults/severity.ts';
+import type { Severity } from '../../scenario/faults/severity.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { Act } from '../../sim/acts/act.ts';
 import type { LatencyShape } from '../../sim/acts/latency-shape.ts';
@@ -79,8 +79,9 @@ function getSeverity(act: Act): Severity<Act> | undefined {
     );
   }
   if (act.kind === 'aim') {
-    const severity = getAimedSeverity(act.aimed);
-    return severity && { ...severity, reduceTo: (to) => ({ ...act, aimed: severity.reduceTo(to) }) };
+    const { forTicks: current } = act.aimed;
+    if (current === undefined) return undefined;
+    return { current, reduceTo: (forTicks) => ({ ...act, aimed: { ...act.aimed, forTicks } }) };
   }
   // `isolate` names hosts but is not a host fault. It cuts their links completely, so it has no severity.
   if (!('hosts' in act) || act.kind === 'isolate' || act.kind === 'crash-at') return undefined;

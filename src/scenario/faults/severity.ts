@@ -1,13 +1,6 @@
-import type { AimedFault } from '../../sim/acts/aimed-fault.ts';
-
 /** The strength of a fault, from 1 up, which the shrinker tries to lower. */
 export interface Severity<Fault> {
   readonly current: number;
   /** Returns the same fault with a lower strength. */
   readonly reduceTo: (level: number) => Fault;
-}
-
-export function getAimedSeverity(fault: AimedFault): Severity<AimedFault> | undefined {
-  const { forTicks: current } = fault;
-  return current === undefined ? undefined : { current, reduceTo: (forTicks) => ({ ...fault, forTicks }) };
 }

@@ -3,7 +3,19 @@ import type { Ratio } from '../../base/lib/ratio.ts';
 import type { LatencyShape } from './latency-shape.ts';
 
 export type LinkFault =
-  Loss | Duplicate | Corrupt | Reorder | Latency | Hold | Bandwidth | SinglePacket | Partition;
+  | ShareFault<'loss'>
+  /** The selected packets arrive twice. Faults stack: two on one link can yield four copies. */
+  | ShareFault<'duplicate'>
+  /** The selected packets arrive with a bad checksum. They appear in the trace but never reach the node. */
+  | ShareFault<'corrupt'>
+  /** Replaces the latency of some links. If several such faults cover a link, the last one installed wins. */
+  | { readonly kind: 'latency'; readonly links: LinkSet; readonly shape: LatencyShape }
+  /** Buffers packets at the sender while any such fault covers their link, then releases them in order. */
+  | { readonly kind: 'hold'; readonly links: LinkSet }
+  | Reorder
+  | Bandwidth
+  | SinglePacket
+  | Partition;
 
 /** All directed links from a host in `from` to a host in `to`. An omitted side means all hosts. */
 export interface LinkSet {
@@ -18,31 +30,10 @@ export interface ShareFault<Kind extends string = string> {
   readonly ratio: Ratio;
 }
 
-export type Loss = ShareFault<'loss'>;
-
-/** The selected packets arrive with a bad checksum. They appear in the trace but never reach the node. */
-export type Corrupt = ShareFault<'corrupt'>;
-
-/** The selected packets arrive twice. Faults stack: two on one link can yield four copies. */
-export type Duplicate = ShareFault<'duplicate'>;
-
 /** Delays the selected packets. The delay is added after any bandwidth queue, so it blocks no other packets. */
 export interface Reorder extends ShareFault<'reorder'> {
   /** The maximum delay, in ticks. */
   readonly by: number;
-}
-
-/** Replaces the latency of some links. If several such faults cover a link, the last one installed wins. */
-export interface Latency {
-  readonly kind: 'latency';
-  readonly links: LinkSet;
-  readonly shape: LatencyShape;
-}
-
-/** Buffers packets at the sender while any such fault covers their link, then releases them in order. */
-export interface Hold {
-  readonly kind: 'hold';
-  readonly links: LinkSet;
 }
 
 /** Each link carries either `packetsPerTick` or `bytesPerTick`. Up to `queue` more packets wait their turn; the rest are dropped. */

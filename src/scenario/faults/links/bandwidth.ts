@@ -1,4 +1,3 @@
-import type { Bandwidth } from '../../../sim/acts/link-fault.ts';
 import { defineLinkFault, formatLinks } from './link-fault.ts';
 
 const DEFAULT_QUEUE_LENGTH = 1000;
@@ -15,7 +14,7 @@ export const bandwidth = defineLinkFault({
     const helpText = 'packets per tick; excess packets are queued, and dropped when the queue is full';
     return { bandwidth: required(capacity, helpText), ...links };
   },
-  createFault: (entry, chooseLinks): Bandwidth => {
+  createFault: (entry, chooseLinks) => {
     const capacity = entry.bandwidth;
     const links = chooseLinks(entry);
     return typeof capacity === 'number'

@@ -1,4 +1,3 @@
-import type { Hold } from '../../../sim/acts/link-fault.ts';
 import { defineLinkFault, formatLinks } from './link-fault.ts';
 
 /**
@@ -12,7 +11,7 @@ export const clog = defineLinkFault({
   fields: ({ objectOf, links, required }) => ({
     clog: required(objectOf(links), 'affected links: { from, to }'),
   }),
-  createFault: (entry, chooseLinks): Hold => ({ kind: 'hold', links: chooseLinks(entry.clog) }),
+  createFault: (entry, chooseLinks) => ({ kind: 'hold', links: chooseLinks(entry.clog) }),
   formatEntry: (_, links) => ({ clog: links }),
   describe: ({ links }, wording) => `all packets held ${formatLinks(links, wording)}`,
   canDelayHeartbeats: () => true,

@@ -1,4 +1,3 @@
-import type { Corrupt } from '../../../sim/acts/link-fault.ts';
 import { formatRatio } from '../../fields/exact-ratio.ts';
 import { defineLinkFault, describeShare, shareSeverity } from './link-fault.ts';
 
@@ -7,7 +6,7 @@ export const corrupt = defineLinkFault({
   kind: 'corrupt',
   helpText: 'packets arrive damaged and are discarded',
   fields: ({ links, required, share }) => ({ corrupt: required(share, 'share of packets'), ...links }),
-  createFault: (entry, chooseLinks): Corrupt => ({
+  createFault: (entry, chooseLinks) => ({
     kind: 'corrupt',
     links: chooseLinks(entry),
     ratio: entry.corrupt,

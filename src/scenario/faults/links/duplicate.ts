@@ -1,4 +1,3 @@
-import type { Duplicate } from '../../../sim/acts/link-fault.ts';
 import { formatRatio } from '../../fields/exact-ratio.ts';
 import { drawShare, type FaultGenerator } from '../draw/fault-generator.ts';
 import { defineLinkFault, describeShare, shareSeverity } from './link-fault.ts';
@@ -8,7 +7,7 @@ export const duplicate = defineLinkFault({
   kind: 'duplicate',
   helpText: 'packets arrive twice',
   fields: ({ links, required, share }) => ({ duplicate: required(share, 'share of packets'), ...links }),
-  createFault: (entry, chooseLinks): Duplicate => ({
+  createFault: (entry, chooseLinks) => ({
     kind: 'duplicate',
     links: chooseLinks(entry),
     ratio: entry.duplicate,

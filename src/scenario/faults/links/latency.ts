@@ -1,6 +1,5 @@
 import { formatPercent } from '../../../base/lib/ratio.ts';
 import type { LatencyShape, Span } from '../../../sim/acts/latency-shape.ts';
-import type { Latency } from '../../../sim/acts/link-fault.ts';
 import type { Wording } from '../../../sim/trace/format/wording.ts';
 import { formatRatio } from '../../fields/exact-ratio.ts';
 import { drawDelayTicks, type FaultGenerator } from '../draw/fault-generator.ts';
@@ -14,7 +13,7 @@ export const latency = defineLinkFault({
   kind: 'latency',
   helpText: 'the latency of links changes',
   fields: ({ latency: shape, links, required }) => ({ latency: required(shape, 'new latency'), ...links }),
-  createFault: (entry, chooseLinks): Latency => ({
+  createFault: (entry, chooseLinks) => ({
     kind: 'latency',
     links: chooseLinks(entry),
     shape: entry.latency,

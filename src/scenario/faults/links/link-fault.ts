@@ -60,9 +60,9 @@ export interface LinkFields {
 }
 
 /** Identity function that infers the types of the callbacks from `fields`. */
-export function defineLinkFault<Fields extends FieldSchemas, Fault extends LinkFault>(
-  fault: SimpleLinkFault<Fields, Fault>,
-): SimpleLinkFault<Fields, Fault> {
+export function defineLinkFault<Fields extends FieldSchemas, Kind extends LinkFault['kind']>(
+  fault: { readonly kind: Kind } & SimpleLinkFault<Fields, Extract<LinkFault, { kind: Kind }>>,
+): typeof fault {
   return fault;
 }
 

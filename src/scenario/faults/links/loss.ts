@@ -1,4 +1,3 @@
-import type { Loss } from '../../../sim/acts/link-fault.ts';
 import { formatRatio } from '../../fields/exact-ratio.ts';
 import { drawShare, withRandomVictim } from '../draw/fault-generator.ts';
 import { defineLinkFault, describeShare, shareSeverity } from './link-fault.ts';
@@ -11,7 +10,7 @@ export const loss = defineLinkFault({
   kind: 'loss',
   helpText: 'packets are lost',
   fields: ({ links, required, share }) => ({ loss: required(share, 'share of packets'), ...links }),
-  createFault: (entry, chooseLinks): Loss => ({ kind: 'loss', links: chooseLinks(entry), ratio: entry.loss }),
+  createFault: (entry, chooseLinks) => ({ kind: 'loss', links: chooseLinks(entry), ratio: entry.loss }),
   formatEntry: ({ ratio }, links) => ({ loss: formatRatio(ratio), ...links }),
   describe: (fault, wording) => describeShare(fault, 'lost', wording),
   // A lost heartbeat leaves the receiver waiting for the next one.

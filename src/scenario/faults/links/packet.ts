@@ -1,4 +1,4 @@
-import type { PacketEffect, SinglePacket } from '../../../sim/acts/link-fault.ts';
+import type { PacketEffect } from '../../../sim/acts/link-fault.ts';
 import { defineLinkFault } from './link-fault.ts';
 
 /**
@@ -26,7 +26,7 @@ export const packet = defineLinkFault({
     if (sent <= at)
       reportError(['packet', 'sent'], 'the packet is sent before the fault begins', `after ${at}`);
   },
-  createFault: ({ packet: { from, to, sent, nth, twice, late } }): SinglePacket => {
+  createFault: ({ packet: { from, to, sent, nth, twice, late } }) => {
     let effect: PacketEffect = { kind: twice ? 'twice' : 'lost' };
     if (late !== undefined) effect = { kind: 'late', by: late };
     return { kind: 'packet', from, to, sentAt: sent, nth, effect };

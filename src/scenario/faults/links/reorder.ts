@@ -1,4 +1,3 @@
-import type { Reorder } from '../../../sim/acts/link-fault.ts';
 import { formatRatio } from '../../fields/exact-ratio.ts';
 import { drawDelayTicks, drawShare, type FaultGenerator } from '../draw/fault-generator.ts';
 import { defineLinkFault, describeShare, shareSeverity } from './link-fault.ts';
@@ -12,7 +11,7 @@ export const reorder = defineLinkFault({
     by: optional(duration, 'maximum additional delay', 10),
     ...links,
   }),
-  createFault: (entry, chooseLinks): Reorder => ({
+  createFault: (entry, chooseLinks) => ({
     kind: 'reorder',
     links: chooseLinks(entry),
     ratio: entry.reorder,

@@ -1,15 +1,6 @@
 import type { Tick } from '../../../base/lib/numbers.ts';
 
-/**
- * The order in which the simulated network applies the rules of active faults to a packet.
- *
- * - Holds come first, so that a released packet passes through the other rules exactly once.
- * - Partitions come next, because they need no random draw.
- * - Loss precedes duplication and bandwidth, so that a lost packet leaves no copies and takes no queue space.
- * - Corruption precedes duplication, so that copies are corrupt too.
- * - Duplication precedes all delays, so that each copy is delayed independently.
- * - Latency comes last, because it counts from when a packet leaves the bandwidth queue.
- */
+/** The order in which the network applies the rules of active faults to a packet. The README has the reasons. */
 export const RULE_STAGES = [
   'hold',
   'partition',
