@@ -6,8 +6,8 @@
 import { type Operation, type OperationResult, writtenValue } from '../base/model/operation.ts';
 import { runInMacrotask } from '../base/os/run-in-macrotask.ts';
 import { badUsage } from '../base/os/user-error.ts';
+import { nameServiceHosts } from '../scenario/processes.ts';
 import type { Scenario } from '../scenario/scenario.ts';
-import { nameServiceHosts } from '../scenario/services.ts';
 import { SIGNAL_NAMES } from '../sim/acts/host-controls.ts';
 import type { RareEvent } from '../sim/trace/event.ts';
 import type { SimulationOptions } from '../sim/world/simulation-options.ts';

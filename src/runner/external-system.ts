@@ -39,6 +39,8 @@ export interface ScenarioFormat {
   readonly extension: FileExtension;
   /** Adds its own fields to those that every file has. */
   completeFields(fields: Fields, scenario: Scenario): Fields;
+  /** Rewrites its relative paths, for a file in another folder. */
+  movePaths(scenario: Scenario, move: (path: string) => string): Scenario;
   /** Drops what a file does not state. */
   toStated(scenario: Scenario): object;
   /** Returns the fields that a file must state even if they seem to make no difference. */

@@ -1,6 +1,7 @@
 /** What an operator does to the hosts of a service, such as a compaction, an upgrade or a change of members. */
 
 import { majorityOf } from '../base/lib/numbers.ts';
+import { isStandby } from './processes.ts';
 import type { ActionPlan, ServiceHost } from './services.ts';
 
 /** The actions with these names change the members. */
@@ -34,12 +35,6 @@ export function listActions(hosts: readonly ServiceHost[]): readonly NamedAction
     const isSerial = own.some((host) => isSerialAction(name, findAction(host, name) ?? {}));
     return { name, hosts: own.map(({ number }) => number), isSerial };
   });
-}
-
-/** Whether the host's server starts only when an action joins it. Such hosts are the last of their service. */
-export function isStandby(hosts: readonly ServiceHost[], number: number): boolean {
-  const { standby = 0, service } = hosts[number - 1]?.process ?? {};
-  return standby > 0 && hosts[number - 1 + standby]?.process?.service !== service;
 }
 
 /** Of the hosts that can leave, a majority of their first number stays. */

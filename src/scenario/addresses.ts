@@ -1,5 +1,7 @@
 /** IP addresses and names on the simulated network. Hosts are identified by numbers from 1. */
-import { nameServiceHosts, type ServiceHost } from './services.ts';
+
+import { nameServiceHosts } from './processes.ts';
+import type { ServiceHost } from './services.ts';
 
 export const LOOPBACK_ADDRESS = '127.0.0.1';
 

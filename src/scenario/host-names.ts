@@ -1,6 +1,6 @@
 import { getNodeName } from './maelstrom/node-names.ts';
+import { nameServiceHosts } from './processes.ts';
 import type { Scenario } from './scenario.ts';
-import { nameServiceHosts } from './services.ts';
 
 /**
  * Returns the display names of a scenario's hosts, in order. `nameServiceHosts` gives n1, n2, … to ordinary

@@ -4,7 +4,7 @@ import type { RecoveryNorm } from '../base/model/host-counts.ts';
 import type { RareEvent } from '../sim/trace/event.ts';
 import type { Membership } from '../sim/trace/kinds.ts';
 import { hostNumber } from '../sim/world/node-ids.ts';
-import { isStandby } from './actions.ts';
+import { isStandby } from './processes.ts';
 import type { Scenario } from './scenario.ts';
 import { listPossibleTargets, listTargetHosts } from './scenario.ts';
 

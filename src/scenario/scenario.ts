@@ -1,19 +1,12 @@
 import type { Level } from '../base/model/operation.ts';
 import type { Ticks } from '../base/model/time.ts';
 import type { Plan, PlannedHost, PlannedNetwork } from '../sim/plan.ts';
-import { listWrites } from '../sim/workloads/workload-plan.ts';
-import { isStandby } from './actions.ts';
-import type { Baseline } from './baseline.ts';
 import type { Expectation } from './expectation.ts';
 import type { FindingRecord } from './finding.ts';
 import type { ServiceName } from './maelstrom/services.ts';
+import type { ProcessHost, StartupPlan } from './processes.ts';
+import { isStandby, isWorkloadHost, runsApplication } from './processes.ts';
 import type { CustomProtocol } from './protocol-program.ts';
-import type { RoundLimits } from './rounds/limits.ts';
-import type { Scripts } from './rounds/scripts.ts';
-import type { ProcessPlan, RacePlan, RaceSettings, StartupPlan, WorkloadHostPlan } from './services.ts';
-import { isWorkloadHost, runsApplication } from './services.ts';
-import type { StatedResponse, StoreApi } from './store-api.ts';
-import { listApis } from './store-api.ts';
 
 /** The complete plan of one simulated run, built from a testcase and a seed. It is all that a run needs. */
 export interface Scenario extends Plan {
@@ -31,8 +24,6 @@ export interface Scenario extends Plan {
   readonly isExperiment?: true;
   /** The day or time at which wall clocks start. `getEpochMs` has the default. */
   readonly date?: string;
-  /** For services: all but the clients get other randomness, in the set-up too, and every clock is ahead. */
-  readonly variation?: { readonly clockMs: number };
   readonly settings: SettingsOverrides;
   /** The names in `settings` that the user has written, if a swarm or the size of a `.conf` file supplies others. Not part of a scenario file. */
   readonly statedSettings?: readonly string[];
@@ -42,15 +33,7 @@ export interface Scenario extends Plan {
   /** Makes an uncaught exception crash the node or process, not end the run. `restart` is the ticks until it restarts. */
   readonly onError?: 'crash' | { readonly restart: number };
   readonly startup?: StartupPlan;
-  readonly race?: RacePlan;
-  readonly raceSettings?: RaceSettings;
-  /** How the requests begin that need no reply. */
-  readonly blocking?: readonly string[];
   readonly network: NetworkOptions;
-  /** Whether `heal` is the default of a swarm of services. Not part of a scenario file. */
-  readonly hasDefaultHeal?: true;
-  /** Set if the faults of services were drawn in rounds. Not part of a scenario file. */
-  readonly roundLimits?: RoundLimits;
   /**
    * How long after `endTick` the cluster may take to serve again. If set, processes that end by themselves are
    * restarted, and the `RECOVERY_CHECKERS` judge the final reads.
@@ -58,9 +41,6 @@ export interface Scenario extends Plan {
   readonly recoveryTicks?: number;
   /** For a `.conf` file with `--loss` or `--set`, which has no `expect`: whether `--allow-lost-keys` is given. */
   readonly allowsLostKeys?: boolean;
-  /** What the cluster does without faults. Only its `norm` is part of a scenario file. */
-  readonly baseline?: Baseline;
-  readonly responses?: readonly StatedResponse[];
   readonly expectations: readonly Expectation[];
   readonly finding?: FindingRecord;
   /** Notes for the user, such as settings of a classic testcase that were ignored. */
@@ -71,11 +51,6 @@ export interface Scenario extends Plan {
 
 export function runsBuiltInStore({ protocol, hosts }: Pick<Scenario, 'protocol' | 'hosts'>): boolean {
   return (protocol ?? hosts[0]?.process) === undefined;
-}
-
-/** A store that its baseline could not start gets no faults. */
-export function findScripts({ roundLimits, baseline }: Scenario): Scripts | undefined {
-  return baseline?.obstacle === undefined ? roundLimits?.scripts : undefined;
 }
 
 /** Returns a tick of the trace that the run does not go beyond. With a `startup` or final reads, only the run can tell. */
@@ -108,7 +83,7 @@ export const CLASSIC_GRADINGS = [
 export type ClassicGrading = (typeof CLASSIC_GRADINGS)[number];
 
 /** A simulated machine: when it starts, and what it runs. */
-export interface HostPlan extends PlannedHost {
+export interface HostPlan extends PlannedHost, ProcessHost {
   /** Whether this is a seed node, which new nodes contact to join the cluster. */
   readonly introducer: boolean;
   /** Set if the host joins the running cluster later instead of being a founding member. */
@@ -117,8 +92,6 @@ export interface HostPlan extends PlannedHost {
   readonly zone?: string;
   /** Multiplies the host's number of tokens on the ring. Defaults to 1. */
   readonly weight?: number;
-  /** The program that the host runs, in a scenario with `services`. */
-  readonly process?: ProcessPlan;
   /** Set if the host provides one of Maelstrom's built-in services instead of running a node. */
   readonly service?: ServiceName;
 }
@@ -165,50 +138,27 @@ export function listServerHosts({ hosts }: Scenario): readonly number[] {
     .map(({ number }) => number);
 }
 
-export function findWorkloadPlan({ hosts }: Scenario): WorkloadHostPlan | undefined {
-  return hosts.flatMap(({ process }) => (process?.use === 'workload' ? [process] : []))[0];
+function findWorkloadProcess(hosts: readonly ProcessHost[]): ProcessHost['process'] {
+  return hosts.find(isWorkloadHost)?.process;
 }
 
-export function hasAdapter(scenario: Scenario): boolean {
-  return findWorkloadPlan(scenario)?.adapter !== undefined;
-}
-
-/** Whether the store's own client sends the requests, and so may go to another host than the one that it is offered. */
-export function hasOwnClient(scenario: Scenario): boolean {
-  return hasAdapter(scenario) || findWorkloadPlan(scenario)?.cli !== undefined;
-}
-
-export function findStoreApi(scenario: Scenario): StoreApi | undefined {
-  const plan = findWorkloadPlan(scenario);
-  return listApis({ ...plan, command: plan?.cli })[0];
+export function hasAdapter({ hosts }: Scenario): boolean {
+  return findWorkloadProcess(hosts)?.adapter !== undefined;
 }
 
 /** Whether the scenario says how operations are sent, and does not rely on the default routes. */
-export function hasOwnRequests(scenario: Scenario): boolean {
-  return hasAdapter(scenario) || findStoreApi(scenario) !== undefined;
+export function hasOwnRequests({ hosts }: Scenario): boolean {
+  const { adapter, http, tcp, cli, grpc } = findWorkloadProcess(hosts) ?? {};
+  return (adapter ?? http ?? tcp ?? cli ?? grpc) !== undefined;
 }
 
 /** The default routes have no conditional write, so the history must not claim one. */
 export function isSentAsPut(scenario: Scenario, kind: string): boolean {
   return (
     (kind === 'create' || kind === 'update') &&
-    findWorkloadPlan(scenario) !== undefined &&
+    scenario.hosts.some(isWorkloadHost) &&
     !hasOwnRequests(scenario)
   );
-}
-
-/** Whether a workload writes the keys of services, and neither it nor a scripted request deletes one. */
-export function omitsDeletes({ workload, acts }: Scenario): boolean {
-  return (
-    workload?.target !== undefined &&
-    !workload.deletes &&
-    !acts.some((act) => act.kind === 'request' && act.operation.kind === 'delete') &&
-    listWrites(workload.kind).includes('put')
-  );
-}
-
-export function adviseDeletes(scenario: Scenario): string {
-  return findStoreApi(scenario)?.delete ? ' (set deletes: true in the workload)' : '';
 }
 
 export function needsStore({ workload, acts }: Scenario): boolean {

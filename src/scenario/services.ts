@@ -1,10 +1,10 @@
 /** The plans of hosts that run services (ordinary servers), which each name their program. */
+
 import type { HttpApi } from './http-api.ts';
+import type { CommonProcess, SERVER_PORTS } from './processes.ts';
 import type { RaceSchedule } from './race-schedule.ts';
 import type { CommandApi, GrpcApi, TcpApi } from './store-api.ts';
 
-/** The installed servers that `use` starts, with their default ports. */
-export const SERVER_PORTS = { redis: 6379, postgres: 5432, mysql: 3306, mongodb: 27_017 } as const;
 export type ServerName = keyof typeof SERVER_PORTS;
 /** The servers that have prepared data, accounts and TLS. */
 export type DatabaseName = Exclude<ServerName, 'redis'>;
@@ -124,23 +124,15 @@ export interface ActionPlan {
   readonly careful?: boolean;
 }
 
-interface ProcessFields {
-  readonly service: string;
-  /** Only set in a scenario with a `StartupPlan`. A client of the role `setup` ends before all is ready. */
-  readonly role?: 'client' | 'setup';
+interface ProcessFields extends CommonProcess {
   /** Whether a set-up client that has succeeded runs again when its host restarts. */
   readonly reruns?: boolean;
-  /** Set by `race` for a client that runs the application in its own process. Not part of a scenario file. */
-  readonly hostsApplication?: boolean;
   /** The scenario's `date`. Only the plans from which code is loaded have it. */
   readonly date?: string | undefined;
   /** The port to listen on, passed as the environment variable PORT. */
   readonly port?: number;
-  readonly env?: Readonly<Record<string, string>>;
   /** Files with variables, relative to the scenario's folder. `env` overrides them. */
   readonly envFile?: readonly string[];
-  /** The services that must be ready, and the clients that must have ended, before this one starts. */
-  readonly after?: readonly string[];
   readonly ready?: ReadyCheck;
   /** More names under which the other hosts find this service. */
   readonly aliases?: readonly string[];
@@ -155,18 +147,6 @@ interface ProcessFields {
   readonly actions?: Readonly<Record<string, ActionPlan>>;
   /** A command that prints what its host holds. */
   readonly state?: string;
-  /** How many of the service's hosts wait for the action `join`. */
-  readonly standby?: number;
-}
-
-/** Present if hosts start when others are ready, and not only at fixed ticks. */
-export interface StartupPlan {
-  /** What the scenario's ticks count from: those of acts, workload, clients, heal and end. */
-  readonly timeFrom: 'ready' | 'start';
-  /** Whether the run ends when its clients have. `endTick` then only says how long a workload needs. */
-  readonly endsWithClients: boolean;
-  /** Whether the set-up also waits for start-up statements to end. The run must have an observer of sockets. */
-  readonly awaitsStatements?: boolean;
 }
 
 /** Makes a scenario a search for races, as by `orrery race`. The fields narrow it down. */
@@ -232,34 +212,6 @@ export function isStandIn(plan: ProcessPlan): plan is StandInPlan {
   return plan.use === 'http' || plan.use === 'smtp';
 }
 
-export function isWorkloadHost({ process }: ServiceHost): boolean {
-  return process?.use === 'workload';
-}
-
-/** Whether a host runs code under test, and not only a client. */
-export function runsApplication(host: ServiceHost | undefined): boolean {
-  return host?.process?.role === undefined || host.process.hostsApplication === true;
-}
-
-/** Whether the process is a server with a `command` that does not say how many processors it sees. */
-function lacksProcessors(plan: ProcessPlan): plan is CommandPlan {
-  return plan.command !== undefined && plan.role === undefined && plan.processors === undefined;
-}
-
-/**
- * For a scenario with a workload. With one processor, many servers would start one worker, and so have no races. Go
- * replaces a stalled thread by itself, and with two processors it would only spin more.
- */
-export function withDefaultProcessors(plan: ProcessPlan): ProcessPlan {
-  if (!lacksProcessors(plan)) return plan;
-  return { ...plan, processors: 2, env: { ...plan.env, GOMAXPROCS: plan.env?.['GOMAXPROCS'] ?? '1' } };
-}
-
-/** Whether the process is a real program under the tracer. */
-export function isTraced(plan: ProcessPlan): boolean {
-  return plan.command !== undefined || plan.use === 'redis' || isDatabase(plan);
-}
-
 /** Returns all that a service waits for, directly or through others. */
 export function listAwaited(service: string, plans: ReadonlyMap<string, ProcessPlan>): ReadonlySet<string> {
   const awaited = new Set(plans.get(service)?.after);
@@ -273,21 +225,3 @@ export interface ServiceHost {
   readonly number: number;
   readonly process?: ProcessPlan;
 }
-
-/** Names the hosts of a service `shop` shop1, shop2, …, and hosts without a service n1, n2, … */
-export function nameServiceHosts(hosts: readonly ServiceHost[]): readonly string[] {
-  const counts = new Map<string, number>();
-  return hosts.map(({ number, process }) => {
-    if (process === undefined) return `n${number}`;
-    const count = (counts.get(process.service) ?? 0) + 1;
-    counts.set(process.service, count);
-    // The first host of `s3` is not `s31`.
-    return `${process.service}${/\d$/.test(process.service) ? '-' : ''}${count}`;
-  });
-}
-
-/** A process that had to be restarted counts as up once it has run for this long. */
-export const STEADY_MS = 5000;
-
-/** `printed` waits only until the command has succeeded on all hosts. */
-export type StateGoal = 'printed' | 'equal';

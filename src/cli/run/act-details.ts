@@ -2,7 +2,7 @@ import { joinWithAnd } from '../../base/lib/words.ts';
 import { describeFault } from '../../runner/explain/steps/describe-fault.ts';
 import type { ActDetails } from '../../runner/report/terminal/act-formatter.ts';
 import { createWording } from '../../runner/run/create-wording.ts';
-import { isStandby } from '../../scenario/actions.ts';
+import { isStandby } from '../../scenario/processes.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { formatSelector } from '../../sim/acts/host-selector.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';

@@ -10,8 +10,8 @@ import type { Judgement } from '../../check/trace/witness.ts';
 import { broken, holds, vacuous } from '../../check/verdict.ts';
 import { WORKLOAD_NAMES, type WorkloadName } from '../../scenario/maelstrom/call-workload.ts';
 import { getNodeName } from '../../scenario/maelstrom/node-names.ts';
+import { nameServiceHosts } from '../../scenario/processes.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { nameServiceHosts } from '../../scenario/services.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 import type { CheckerInput } from './checker-input.ts';
 

@@ -1,6 +1,6 @@
 import type { ClientHost } from '../../check/trace/clients.ts';
+import { nameServiceHosts } from '../../scenario/processes.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { nameServiceHosts } from '../../scenario/services.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 import { findCode } from './scenario-kind.ts';
 

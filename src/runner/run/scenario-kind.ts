@@ -1,7 +1,6 @@
+import { isTraced } from '../../scenario/processes.ts';
 import type { LoadedCode } from '../../scenario/protocol-program.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { findWorkloadPlan } from '../../scenario/scenario.ts';
-import { isTraced } from '../../scenario/services.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 
 /** Whether the hosts run external programs that speak Maelstrom's protocol. */
@@ -18,8 +17,7 @@ export function runsPrograms(scenario: Scenario): boolean {
 export function runsCommands(scenario: Scenario): boolean {
   return (
     runsMaelstrom(scenario) ||
-    scenario.hosts.some(({ process }) => process && isTraced(process)) ||
-    findWorkloadPlan(scenario)?.cli !== undefined
+    scenario.hosts.some(({ process }) => process && (isTraced(process) || 'cli' in process))
   );
 }
 

@@ -1,5 +1,5 @@
+import { isWorkloadHost } from '../../scenario/processes.ts';
 import { hasSharedSetUp, type Scenario } from '../../scenario/scenario.ts';
-import { isWorkloadHost } from '../../scenario/services.ts';
 import type { ServingNode } from '../../sim/clients/serving-node.ts';
 import type { SimulationPlan } from '../../sim/plan.ts';
 import { LossMeter } from '../../sim/trace/loss-meter.ts';

@@ -1,6 +1,6 @@
 import { withoutNode } from '../../scenario/maelstrom/topology.ts';
+import { isWorkloadHost, withDefaultProcessors } from '../../scenario/processes.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { isWorkloadHost, withDefaultProcessors } from '../../scenario/services.ts';
 import type { Act } from '../../sim/acts/act.ts';
 import { runsPrograms } from '../run/scenario-kind.ts';
 import { changeHosts } from './act-hosts.ts';

@@ -6,8 +6,8 @@
 
 import { must } from '../../base/lib/assert.ts';
 import { rotate } from '../../base/lib/order.ts';
-import { isStandby } from '../../scenario/actions.ts';
 import { withTick } from '../../scenario/faults/hosts/crash-point.ts';
+import { isStandby } from '../../scenario/processes.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { type Act, isBusyAct } from '../../sim/acts/act.ts';
 import { groupActs, isHealing } from './act-groups.ts';

@@ -1,9 +1,9 @@
 /** Shrinking passes for the workload, the randomly generated client operations of a scenario. */
 
 import { NUMBERS_PER_ENTRY } from '../../scenario/faults/expansion/expansion.ts';
+import { isWorkloadHost } from '../../scenario/processes.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { hasOwnRequests } from '../../scenario/scenario.ts';
-import { isWorkloadHost } from '../../scenario/services.ts';
 import type { Act } from '../../sim/acts/act.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { findFirstFreeRequestId, type WorkloadPlan } from '../../sim/workloads/workload-plan.ts';

@@ -1,11 +1,10 @@
 import { joinWithOr } from '../../base/lib/words.ts';
 import { isAtomicKind } from '../../sim/workloads/workload-plan.ts';
-import { listActions } from '../actions.ts';
 import type { FaultEntry } from '../faults/entry-types.ts';
 import type { AnyHosts } from '../fields/hosts.ts';
 import type { ScenarioFile } from '../file/scenario-fields.ts';
+import { isTraced, isWorkloadHost, nameServiceHosts } from '../processes.ts';
 import type { HostPlan } from '../scenario.ts';
-import { isTraced, isWorkloadHost, nameServiceHosts } from '../services.ts';
 
 /** Why an entry of `faults` cannot take effect, and what is allowed instead. */
 export interface Refusal {
@@ -173,7 +172,7 @@ function findHostWithoutDisk(
 
 function findHostWithoutAction(file: ScenarioFile, name: string, chosen: AnyHosts): Refusal | undefined {
   const hosts = listOwnHosts(file);
-  const actions = listActions(hosts);
+  const actions = file.system?.actions ?? [];
   const able = actions.find((action) => action.name === name)?.hosts;
   if (able === undefined)
     return {

@@ -153,6 +153,8 @@ export interface ExtensionSections {
     /** What messages call the software of the hosts. */
     readonly name: string;
     readonly hosts: readonly HostPlan[];
+    /** What the fault `action` can name, with the hosts that can get each. */
+    readonly actions: readonly { readonly name: string; readonly hosts: readonly number[] }[];
     /** Whether some of them are clients, and the run ends when those have. */
     readonly endsWithClients: boolean;
   };

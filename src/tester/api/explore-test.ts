@@ -3,8 +3,8 @@
 import type { TestRun } from '../../api/simulated-world.ts';
 import { toAimFields } from '../../scenario/faults/compound/aimed.ts';
 import { renameHosts } from '../../scenario/format/rename-hosts.ts';
+import { nameServiceHosts } from '../../scenario/processes.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { nameServiceHosts } from '../../scenario/services.ts';
 import type { SimulationOptions } from '../../sim/world/simulation-options.ts';
 import { exploreFaults } from '../explore/search/explore-faults.ts';
 import { createSurvey, summarize, type Trial, toOptional, withTrial } from '../explore/search/trial.ts';

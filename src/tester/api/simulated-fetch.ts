@@ -4,8 +4,8 @@
  */
 
 import type { Operation, OperationResult } from '../../base/model/operation.ts';
+import { nameServiceHosts } from '../../scenario/processes.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { nameServiceHosts } from '../../scenario/services.ts';
 import type { ExternalResponse } from '../services/node/http/external-request.ts';
 import { encodeHttpRequest } from '../services/node/http/external-request.ts';
 import { DECOMPRESSORS } from '../services/node/http/fetch.ts';

@@ -7,7 +7,7 @@ import { formatRunCommand } from '../../runner/open/run-command.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
 import { formatCaveats } from '../../runner/report/caveats.ts';
 import { formatCodeCoverage } from '../../runner/report/code-coverage.ts';
-import { formatLabeled, listGaps } from '../../runner/report/terminal/coverage.ts';
+import { formatLabeled } from '../../runner/report/terminal/coverage.ts';
 import { formatHeadline } from '../../runner/report/terminal/run.ts';
 import { type ExploreSearch, searchFaults } from '../explore/explore-search.ts';
 import { formatExploreFinding, formatFaultExploration } from '../explore/fault-exploration.ts';
@@ -17,6 +17,7 @@ import { readNearFinding } from '../grade/read-finding.ts';
 import { findPromise } from '../grade/search/checks.ts';
 import { formatComparison, formatShrinking } from '../race/report/finding.ts';
 import { adviseOnMemory, formatBaseline } from '../services/report/baseline.ts';
+import { listGaps } from '../services/report/gaps.ts';
 import { withQueue } from './search-queue.ts';
 
 /** The search of a cluster goes on until its time is up, and must not look like a hang in a log. */

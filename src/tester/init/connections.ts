@@ -3,7 +3,8 @@
  * laptop's or one in a cloud, or if it holds a secret password of a server, for which both sides get a stand-in.
  */
 
-import { SERVER_PORTS, type ServerName } from '../../scenario/services.ts';
+import { SERVER_PORTS } from '../../scenario/processes.ts';
+import type { ServerName } from '../../scenario/services.ts';
 import { PASSWORD } from '../services/load/hide-secret.ts';
 import { formatUrl, parseUrl, type ServerUrl } from '../services/load/server-url.ts';
 import {

@@ -2,7 +2,7 @@
 
 import { Document, isCollection, isScalar, isSeq, visit } from 'yaml';
 import { escapePlaceholders } from '../../scenario/placeholders.ts';
-import { SERVER_PORTS } from '../../scenario/services.ts';
+import { SERVER_PORTS } from '../../scenario/processes.ts';
 import { quoteWord } from '../../systems/process/command-words.ts';
 import { type Application, chooseFreeName, type Draft, type Server } from './draft.ts';
 

@@ -3,11 +3,13 @@
 import { formatCount } from '../../base/lib/words.ts';
 import type { ExternalSystem } from '../../runner/external-system.ts';
 import { nameHosts } from '../../runner/run/create-wording.ts';
+import { listActions } from '../../scenario/actions.ts';
 import type { Baseline } from '../../scenario/baseline.ts';
 import type { FileExtension, ScenarioFile } from '../../scenario/file/scenario-fields.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { hasAdapter, hasOwnClient } from '../../scenario/scenario.ts';
+import { hasAdapter } from '../../scenario/scenario.ts';
 import { withRounds } from '../nemesis/plan/expand.ts';
+import { hasOwnClient } from '../plan/scenario.ts';
 import { createServicesJudge } from '../services/judge/services-judge.ts';
 import { completeScenario, completeWorkload } from './expand/complete.ts';
 import { planServicesWithReruns, planStartup } from './expand/services.ts';
@@ -62,10 +64,11 @@ export const SERVICES: ExternalSystem = {
 function withServices(file: ScenarioFile): ScenarioFile {
   const workloadHostCount = countWorkloadHosts(file);
   const nodes = (findHostNames(file)?.length ?? 0) - workloadHostCount;
+  const hosts = planServicesWithReruns(file);
   const endsWithClients = planStartup(file)?.endsWithClients === true;
   return {
     ...file,
-    system: { name: SERVICES.name, hosts: planServicesWithReruns(file), endsWithClients },
+    system: { name: SERVICES.name, hosts, actions: listActions(hosts), endsWithClients },
     targetServices: listTargets(file, file.workload ?? {}),
     cluster: { ...file.cluster, nodes },
     workloadHostCount,

@@ -5,12 +5,15 @@ import type { ScenarioFormat } from '../../runner/external-system.ts';
 import { toBaselineField } from '../../scenario/baseline.ts';
 import type { Fields } from '../../scenario/format/acts.ts';
 import { omitUndefined } from '../../scenario/format/scenario.ts';
-import { findScripts, type Scenario } from '../../scenario/scenario.ts';
-import { isWorkloadHost } from '../../scenario/services.ts';
+import { isWorkloadHost } from '../../scenario/processes.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { findScripts } from '../plan/scenario.ts';
+import { movePaths } from './move-paths.ts';
 import { listSettingRemarks } from './setting-remarks.ts';
 
 export const SERVICES_FORMAT: Omit<ScenarioFormat, 'extension'> = {
   completeFields,
+  movePaths,
   toStated(scenario) {
     assert(findScripts(scenario) === undefined, 'a scenario with scripts is saved only as it was played');
     const { hasDefaultHeal: _, roundLimits: _limits, baseline, ...stated } = scenario;

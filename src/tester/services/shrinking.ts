@@ -20,7 +20,7 @@ import {
 import { closeGaps, endEarlier, shortenFaults } from '../../runner/shrink/times.ts';
 import { RECOVERY_CHECKERS } from '../../scenario/expectation.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { findScripts } from '../../scenario/scenario.ts';
+import { findScripts } from '../plan/scenario.ts';
 
 /** A process's random numbers depend on its host number, so after renumbering, the same failure may need another seed. */
 const EXTRA_SEEDS = 8;

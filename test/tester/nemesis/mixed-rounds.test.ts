@@ -2,9 +2,9 @@ import test from 'ava';
 import { groupActs } from '../../../src/runner/shrink/act-groups.ts';
 import { SwarmRandom } from '../../../src/scenario/faults/draw/swarm-random.ts';
 import { SWARM_KINDS } from '../../../src/scenario/faults/swarm-kinds.ts';
-import { findScripts } from '../../../src/scenario/scenario.ts';
 import { Interpreter } from '../../../src/tester/nemesis/interpreter.ts';
 import { mixRounds } from '../../../src/tester/nemesis/plan/select.ts';
+import { findScripts } from '../../../src/tester/plan/scenario.ts';
 import { readScenarioFile } from '../../../src/tester/scenario/read.ts';
 import { playDry } from './play-dry.ts';
 

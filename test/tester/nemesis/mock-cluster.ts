@@ -1,8 +1,8 @@
 /** A cluster that only makes the events which scripts react to, so that a whole run takes milliseconds. */
 
-import { findScripts } from '../../../src/scenario/scenario.ts';
 import { listSituations, planRun } from '../../../src/tester/grade/search/situations.ts';
 import { Interpreter } from '../../../src/tester/nemesis/interpreter.ts';
+import { findScripts } from '../../../src/tester/plan/scenario.ts';
 import { readScenarioFile } from '../../../src/tester/scenario/read.ts';
 
 export const FAILOVER = 200;

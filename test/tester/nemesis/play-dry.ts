@@ -1,5 +1,5 @@
-import { findScripts } from '../../../src/scenario/scenario.ts';
 import { Interpreter } from '../../../src/tester/nemesis/interpreter.ts';
+import { findScripts } from '../../../src/tester/plan/scenario.ts';
 
 /** Returns the scenario with the acts that its scripts choose if no host ever does anything. */
 export function playDry(scenario) {

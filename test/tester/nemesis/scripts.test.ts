@@ -2,13 +2,13 @@
 
 import test from 'ava';
 import { SwarmRandom } from '../../../src/scenario/faults/draw/swarm-random.ts';
-import { findScripts } from '../../../src/scenario/scenario.ts';
 import { withRoundsPlan } from '../../../src/tester/explore/search/rounds/plan.ts';
 import { allowsProbes } from '../../../src/tester/nemesis/client.ts';
 import { Interpreter } from '../../../src/tester/nemesis/interpreter.ts';
 import { MomentWatch } from '../../../src/tester/nemesis/moments.ts';
 import { allows, drawVictims, needsRest } from '../../../src/tester/nemesis/nemesis.ts';
 import { isTried, mergeCrashPoints } from '../../../src/tester/nemesis/tried-points.ts';
+import { findScripts } from '../../../src/tester/plan/scenario.ts';
 import {
   APPEND,
   CATCH_UP,

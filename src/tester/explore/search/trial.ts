@@ -11,8 +11,8 @@ import { type Tally, tallyRun } from '../../../runner/run/tally.ts';
 import { formatKey, type ReleasedKeys } from '../../../runner/search/accepted/failure-key.ts';
 import { formatReleasedExploreKey, listPreviousKeys } from '../../../runner/search/accepted/released-keys.ts';
 import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY } from '../../../scenario/faults/expansion/expansion.ts';
+import { nameServiceHosts } from '../../../scenario/processes.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
-import { nameServiceHosts } from '../../../scenario/services.ts';
 import type { Act } from '../../../sim/acts/act.ts';
 import {
   type AimedFault,

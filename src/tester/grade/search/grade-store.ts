@@ -9,7 +9,7 @@ import { Budget } from '../../../base/os/budget.ts';
 import { NO_FAILOVER } from '../../../scenario/rounds/failover.ts';
 import type { RoundLimits } from '../../../scenario/rounds/limits.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
-import { adviseDeletes, omitsDeletes } from '../../../scenario/scenario.ts';
+import { adviseDeletes, omitsDeletes } from '../../services/report/gaps.ts';
 import { aimFaults } from './aim-faults.ts';
 import { chooseSituations, FIRST_ROWS, findIdleChoice, sortByLikelyFailure } from './choose-rows.ts';
 import type { DueRun, EarlierCause } from './earlier-cause.ts';

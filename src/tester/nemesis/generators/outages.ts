@@ -1,9 +1,9 @@
 /** Outages that begin at an acknowledgement, when a write has the fewest copies that it will ever have. */
 
 import { rotate } from '../../../base/lib/order.ts';
+import { isTraced } from '../../../scenario/processes.ts';
 import { RECOVERY_FAILOVERS } from '../../../scenario/rounds/limits.ts';
 import type { Round } from '../../../scenario/rounds/scripts.ts';
-import { isTraced } from '../../../scenario/services.ts';
 import type { Ticks } from '../context.ts';
 import type { Stage } from '../generator.ts';
 import type { Outage } from '../nemesis.ts';

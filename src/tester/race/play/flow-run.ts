@@ -1,5 +1,5 @@
+import { runsApplication } from '../../../scenario/processes.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
-import { runsApplication } from '../../../scenario/services.ts';
 import { type FlowRequest, isFlowRequest, UntestableError } from './flow.ts';
 import { holdInProcess, isInProcess } from './in-process.ts';
 import { type Detail, type LiveExchange, type OwnSocket, Session } from './session.ts';

@@ -3,8 +3,8 @@
 import { findLastError } from '../../../base/lib/error-cause.ts';
 import { maskText } from '../../../base/os/secrets.ts';
 import { judge } from '../../../runner/run/judge.ts';
+import { nameServiceHosts, runsApplication } from '../../../scenario/processes.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
-import { nameServiceHosts, runsApplication } from '../../../scenario/services.ts';
 import { formatLogLine } from '../../../sim/trace/process-note.ts';
 import { surveyFiles } from '../files/data-files.ts';
 import { awaitLateStores, listStores, type Store } from '../stores/read-stores.ts';

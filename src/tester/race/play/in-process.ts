@@ -6,8 +6,9 @@
  */
 
 import { must } from '../../../base/lib/assert.ts';
+import { runsApplication } from '../../../scenario/processes.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
-import { isStandIn, runsApplication } from '../../../scenario/services.ts';
+import { isStandIn } from '../../../scenario/services.ts';
 import { isSafeMethod } from '../../services/explain/traffic/effects.ts';
 import type { ServiceHosting } from '../../services/hosting/service-hosting.ts';
 import { FILE_PORT } from '../../services/traffic/files.ts';

@@ -1,6 +1,6 @@
 /** What the requests have done in the flow itself. That costs no run, but a request may get the late work of another. */
 import { getOrAddNumber } from '../../../check/collections.ts';
-import { runsApplication } from '../../../scenario/services.ts';
+import { runsApplication } from '../../../scenario/processes.ts';
 import { type Accessing, listRowAccesses, type RowAccess, shareRow } from '../rows.ts';
 import type { Stores } from '../stores/stores.ts';
 import type { LiveExchange, Session } from './session.ts';

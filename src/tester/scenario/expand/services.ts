@@ -2,14 +2,9 @@
 import { mapTexts } from '../../../base/lib/json.ts';
 import type { ScenarioFile } from '../../../scenario/file/scenario-fields.ts';
 import { fillIndex } from '../../../scenario/placeholder-syntax.ts';
+import { SERVER_PORTS, type StartupPlan } from '../../../scenario/processes.ts';
 import type { HostPlan } from '../../../scenario/scenario.ts';
-import {
-  isDatabase,
-  isStandIn,
-  type ProcessPlan,
-  SERVER_PORTS,
-  type StartupPlan,
-} from '../../../scenario/services.ts';
+import { isDatabase, isStandIn, type ProcessPlan } from '../../../scenario/services.ts';
 import { CLIENT_START_TICK, type ServicesFile } from '../file/service-fields.ts';
 import { countWorkloadHosts, planWorkloadHost } from './workload-hosts.ts';
 

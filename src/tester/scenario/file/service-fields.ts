@@ -14,12 +14,8 @@ import {
 } from '../../../scenario/fields/schema-builders.ts';
 import { envField, pathOrCommand, variableValue } from '../../../scenario/file/program-fields.ts';
 import type { HttpApi } from '../../../scenario/http-api.ts';
-import {
-  type DatabaseName,
-  nameServiceHosts,
-  type ProcessPlan,
-  SERVER_PORTS,
-} from '../../../scenario/services.ts';
+import { nameServiceHosts, SERVER_PORTS } from '../../../scenario/processes.ts';
+import type { DatabaseName, ProcessPlan } from '../../../scenario/services.ts';
 import type { CommandApi, GrpcApi, TcpApi } from '../../../scenario/store-api.ts';
 import { actionFields } from './action-fields.ts';
 import { httpField } from './http-fields.ts';

@@ -3,7 +3,7 @@
 import { SWARM_HEAL_TICK } from '../../../scenario/expand/schedule.ts';
 import type { SwarmRandom } from '../../../scenario/faults/draw/swarm-random.ts';
 import { DEFAULT_SWARM_KINDS, SERVICE_KINDS, type SwarmKind } from '../../../scenario/faults/swarm-kinds.ts';
-import type { StartupPlan } from '../../../scenario/services.ts';
+import type { StartupPlan } from '../../../scenario/processes.ts';
 import type { PlannedFault } from '../../../scenario/swarm.ts';
 
 /** These would take a client's results with them, or need its disk. */

@@ -15,11 +15,12 @@ import type { Baseline, BaselineFailure, Norm, Obstacle } from '../../../scenari
 import type { CheckerName } from '../../../scenario/expectation.ts';
 import { RECOVERY_CHECKERS } from '../../../scenario/expectation.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
-import { findStoreApi, hasAdapter } from '../../../scenario/scenario.ts';
+import { hasAdapter } from '../../../scenario/scenario.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
 import { findAtomicWorkload } from '../../../sim/workloads/workload-plan.ts';
 import { CustomProtocolError, ResponseLimitError } from '../../../systems/sandbox/custom-protocol-error.ts';
 import { summarizeError } from '../../../systems/sandbox/error-context.ts';
+import { findStoreApi } from '../../plan/scenario.ts';
 import type { BaselineNeeds } from '../../scenario/expand/baseline.ts';
 import { lengthenTimeout } from '../../scenario/expand/baseline.ts';
 import type { NoteProgress } from '../hosting/services-code.ts';

@@ -18,8 +18,9 @@ import {
 import { FinalReads } from '../../../runner/run/recovery/final-reads.ts';
 import { listIdleFunctions } from '../../../runner/run/recovery/judge-workload.ts';
 import type { Norm } from '../../../scenario/baseline.ts';
-import { findStoreApi, hasAdapter } from '../../../scenario/scenario.ts';
+import { hasAdapter } from '../../../scenario/scenario.ts';
 import { listWrites } from '../../../sim/workloads/workload-plan.ts';
+import { findStoreApi } from '../../plan/scenario.ts';
 import { WorkloadRequests } from '../hosting/workload-requests.ts';
 import type { DrivenCluster } from './driven-cluster.ts';
 import { watchProcesses } from './watch-processes.ts';

@@ -1,4 +1,4 @@
-import { STEADY_MS } from '../../../scenario/services.ts';
+import { STEADY_MS } from '../../../scenario/processes.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 
 /** A supervised process is restarted after this delay, which doubles each time up to the maximum. */

@@ -7,14 +7,8 @@ import type { Operation } from '../../../base/model/operation.ts';
 import { writtenValue } from '../../../base/model/operation.ts';
 import type { LearnedResponses } from '../../../scenario/baseline.ts';
 import { Members } from '../../../scenario/members.ts';
-import {
-  hasAdapter,
-  hasOwnClient,
-  isSentAsPut,
-  listPossibleTargets,
-  type Scenario,
-} from '../../../scenario/scenario.ts';
-import { isWorkloadHost, nameServiceHosts } from '../../../scenario/services.ts';
+import { isWorkloadHost, nameServiceHosts } from '../../../scenario/processes.ts';
+import { hasAdapter, isSentAsPut, listPossibleTargets, type Scenario } from '../../../scenario/scenario.ts';
 import type { Act } from '../../../sim/acts/act.ts';
 import type { AtomicClientsWorld, CallEvent } from '../../../sim/clients/atomic-clients.ts';
 import type { ClientOperation } from '../../../sim/clients/clients-world.ts';
@@ -33,6 +27,7 @@ import { DELETED_KEY } from '../../../sim/workloads/workload-plan.ts';
 import type { Host } from '../../../sim/world/host.ts';
 import { firstNodeId } from '../../../sim/world/node-ids.ts';
 import type { World } from '../../../sim/world/world.ts';
+import { hasOwnClient } from '../../plan/scenario.ts';
 import type { AdapterCall } from '../kernel/program.ts';
 import { isServed } from '../responses/interpret.ts';
 import type { StoreExchange } from '../responses/response-kind.ts';

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import { must } from '../../../base/lib/assert.ts';
 import type { Stop } from '../../../runner/explain/steps/line.ts';
+import { isTraced } from '../../../scenario/processes.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
-import { isTraced } from '../../../scenario/services.ts';
 import type { Breakpoint, SystemCall } from '../../../sim/trace/breakpoint.ts';
 import type { DiskEvent } from '../../../sim/trace/disk-event.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';

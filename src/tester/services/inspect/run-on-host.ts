@@ -4,8 +4,8 @@ import { quote } from '../../../base/os/quote.ts';
 import { badUsage } from '../../../base/os/user-error.ts';
 import type { Stop } from '../../../runner/explain/steps/line.ts';
 import { listHostNames } from '../../../scenario/host-names.ts';
+import { isTraced } from '../../../scenario/processes.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
-import { isTraced } from '../../../scenario/services.ts';
 import { isRunning } from '../../../sim/world/host.ts';
 import { type StoppedRun, visitStop } from './stopped-run.ts';
 

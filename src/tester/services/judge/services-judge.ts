@@ -2,23 +2,21 @@
 
 import { checkFinalAgreement } from '../../../check/recovery/checkers.ts';
 import { checkWatchOrder } from '../../../check/recovery/watch-order.ts';
+import { checkClients } from '../../../check/trace/clients.ts';
 import { checkExercised } from '../../../check/trace/exercised.ts';
 import type { TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { Judgement } from '../../../check/trace/witness.ts';
 import { undecided } from '../../../check/verdict.ts';
 import type { Checker, JudgedRow, SystemJudge } from '../../../runner/run/judge.ts';
-import {
-  isSkippedSetUp,
-  listCaveats,
-  listSkippedSetUps,
-  type Warning,
-} from '../../../runner/run/list-caveats.ts';
+import { listClientHosts } from '../../../runner/run/judge-clients.ts';
+import { listCaveats, type Warning } from '../../../runner/run/list-caveats.ts';
 import { listExpectations } from '../../../runner/run/list-expectations.ts';
 import { countAction, judgeFutileActions } from '../../../runner/run/recovery/count-actions.ts';
 import { judgePanics } from '../../../runner/run/recovery/judge-panics.ts';
 import { byFinalReads, listAccesses } from '../../../runner/run/recovery/judge-recovery.ts';
 import { addStates } from '../../../runner/run/recovery/judge-states.ts';
 import { judgeLoad } from '../../../runner/run/recovery/judge-workload.ts';
+import { isSkippedSetUp, listSkippedSetUps } from '../../../runner/run/skipped-set-ups.ts';
 import { listBaselineRemarks } from '../../../scenario/baseline.ts';
 import type { CheckerName } from '../../../scenario/expectation.ts';
 import { isUnchecked } from '../../../scenario/promises.ts';
@@ -30,6 +28,7 @@ const CHECKERS_WITHOUT_VALUES: readonly CheckerName[] = ['workload', 'no-panic',
 
 /** These replace the checkers of the same names. */
 const CHECKERS: Partial<Record<CheckerName, Checker>> = {
+  clients: ({ trace, scenario }) => checkClients(trace, listClientHosts(scenario)),
   watches: ({ trace, scenario }) => checkWatchOrder(trace, listAccesses(trace, scenario)),
   exercised: ({ trace, scenario }) =>
     (trace.untested.length === 0 && judgeFutileActions(trace, scenario)) || checkExercised(trace),

@@ -9,14 +9,9 @@ import { must } from '../../../base/lib/assert.ts';
 import { LIMITS } from '../../../base/lib/limits.ts';
 import { INSTALL_ROOT } from '../../../base/os/home.ts';
 import { addSecrets, maskText } from '../../../base/os/secrets.ts';
+import { isTraced, withDefaultProcessors } from '../../../scenario/processes.ts';
 import type { LoadedCode } from '../../../scenario/protocol-program.ts';
-import {
-  getEndpoint,
-  isStandIn,
-  isTraced,
-  type ProcessPlan,
-  withDefaultProcessors,
-} from '../../../scenario/services.ts';
+import { getEndpoint, isStandIn, type ProcessPlan } from '../../../scenario/services.ts';
 import { checkCrashForShortage } from '../../../systems/process/shortage.ts';
 import { findAssertions } from '../../../systems/sandbox/load/find-assertions.ts';
 import { findStuckLine, runWithTimeLimit } from '../../../systems/sandbox/load/watchdog.ts';

@@ -6,7 +6,7 @@ import { isDefiniteAnswer } from '../../../check/trace/trace-index.ts';
 import type { TraceWitness } from '../../../check/trace/witness.ts';
 import type { WatchedRun } from '../../../runner/explain/explainer.ts';
 import { createWording } from '../../../runner/run/create-wording.ts';
-import { isWorkloadHost, nameServiceHosts, runsApplication } from '../../../scenario/services.ts';
+import { isWorkloadHost, nameServiceHosts, runsApplication } from '../../../scenario/processes.ts';
 import type { TraceEvent } from '../../../sim/trace/event.ts';
 import { shorten } from '../../../sim/trace/format/name.ts';
 import { type LogLine, listDroppedLines, toLogLines } from '../explain/host-log.ts';

@@ -1,6 +1,6 @@
 import type { HostLogs, LogFolder } from '../../../runner/external-system.ts';
+import { nameServiceHosts } from '../../../scenario/processes.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
-import { nameServiceHosts } from '../../../scenario/services.ts';
 import type { DiskObserver } from '../../../sim/trace/disk-event.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
 import { LineBuffer } from '../../../sim/trace/line-buffer.ts';

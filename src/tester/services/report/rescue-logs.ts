@@ -8,8 +8,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { attempt } from '../../../base/lib/attempt.ts';
 import { maskText } from '../../../base/os/secrets.ts';
+import { nameServiceHosts } from '../../../scenario/processes.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
-import { nameServiceHosts } from '../../../scenario/services.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
 import { formatHostLogLine, toLogLines } from '../explain/host-log.ts';
 

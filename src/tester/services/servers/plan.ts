@@ -2,12 +2,8 @@
 import { basename, delimiter, dirname, extname } from 'node:path';
 import { joinWithOr } from '../../../base/lib/words.ts';
 import { badInput } from '../../../base/os/user-error.ts';
-import {
-  type CommandPlan,
-  type DatabaseName,
-  type DatabasePlan,
-  SERVER_PORTS,
-} from '../../../scenario/services.ts';
+import { SERVER_PORTS } from '../../../scenario/processes.ts';
+import type { CommandPlan, DatabaseName, DatabasePlan } from '../../../scenario/services.ts';
 import { quoteWord } from '../../../systems/process/command-words.ts';
 import type { InitFile } from './init-files.ts';
 import { getMongodbRecipe } from './mongodb.ts';

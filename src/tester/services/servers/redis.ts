@@ -2,7 +2,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { badInput } from '../../../base/os/user-error.ts';
-import { type CommandPlan, type RedisPlan, SERVER_PORTS } from '../../../scenario/services.ts';
+import { SERVER_PORTS } from '../../../scenario/processes.ts';
+import type { CommandPlan, RedisPlan } from '../../../scenario/services.ts';
 import { quoteWord } from '../../../systems/process/command-words.ts';
 import { isExecutable, listSearchFolders } from '../../../systems/process/find-program.ts';
 import { getLauncher } from '../../../systems/process/launcher.ts';

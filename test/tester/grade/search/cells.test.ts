@@ -11,7 +11,7 @@ import { failure, LOST, PASSED, parse, STALE, TESTED } from './mock-grading.ts';
 
 const SCENARIO = parse({ rest: 'expect: { register: regular }' }).build(1, {});
 const SITUATIONS = listSituations(SCENARIO);
-const expecting = (checker, wanted) => ({ expectations: [{ checker, wanted }] });
+const expecting = (checker, wanted) => ({ hosts: [], expectations: [{ checker, wanted }] });
 
 /** Each run has what differs from a pass. */
 function createRow(runs, { name = 'kill', calm = [{}], accepted = [], situation, ...changes } = {}) {
@@ -226,7 +226,7 @@ test('a graded run checks all promises, and the columns that the scenario turns 
   };
   const expectations = Object.entries(wishes).map(([checker, wanted]) => ({ checker, wanted }));
   const list = (denying) =>
-    listChecks({ expectations, baseline: { norm: { denying } } }, 'best')
+    listChecks({ hosts: [], expectations, baseline: { norm: { denying } } }, 'best')
       .flatMap(Object.values)
       .join(' ');
   t.deepEqual(
@@ -236,13 +236,13 @@ test('a graded run checks all promises, and the columns that the scenario turns 
 });
 
 test('transactions promise their strongest level by default, and registers nothing', (t) => {
-  const lists = { workload: { kind: 'list-append' }, expectations: [] };
+  const lists = { hosts: [], workload: { kind: 'list-append' }, expectations: [] };
   t.is(findPromise(lists, 'txn-list-append'), 'strict-serializable');
   t.is(findPromise({ hosts: SCENARIO.hosts, expectations: [] }, 'register'), undefined);
   t.is(findPromise(expecting('register', 'holds'), 'register'), 'linearizable');
   t.is(findPromise(SCENARIO, 'register'), 'regular');
   t.is(findPromise(SCENARIO, 'recovery'), 'holds');
-  t.deepEqual(listModels({ workload: { kind: 'bank' } }), ['holds']);
+  t.deepEqual(listModels({ hosts: [], workload: { kind: 'bank' } }), ['holds']);
 });
 
 test('a loss hides its stale reads, unless only those break a promise', (t) => {

@@ -1,9 +1,5 @@
 import test, { type ExecutionContext } from 'ava';
-import {
-  listGaps,
-  recommendFaults,
-  recommendRounds,
-} from '../../../../src/runner/report/terminal/coverage.ts';
+import { listGaps, recommendFaults, recommendRounds } from '../../../../src/tester/services/report/gaps.ts';
 import { formatHooked, formatStore } from '../baseline/hooked-store.ts';
 import { runProject } from './run-project.ts';
 import { CLUSTER_FILES, formatCluster, loadCluster, POWER_FAILURE, runCluster } from './small-cluster.ts';

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import { runInMacrotask } from '../../../../src/base/os/run-in-macrotask.ts';
 import { runAndJudge } from '../../../../src/runner/run/judge-run.ts';
-import { nameServiceHosts } from '../../../../src/scenario/services.ts';
+import { nameServiceHosts } from '../../../../src/scenario/processes.ts';
 import { formatLogLine, isProcessNote } from '../../../../src/sim/trace/process-note.ts';
 import { loadTestcase } from '../../../../src/tester/load.ts';
 import { needs, TRACER } from '../../../needs.ts';

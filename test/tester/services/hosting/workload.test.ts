@@ -5,7 +5,7 @@ import { findFailures } from '../../../../src/runner/explain/identity/failures.t
 import { formatScenario } from '../../../../src/runner/open/parse/format-scenario.ts';
 import { shrink } from '../../../../src/runner/shrink/shrink.ts';
 import { buildScenario } from '../../../../src/scenario/build.ts';
-import { nameServiceHosts } from '../../../../src/scenario/services.ts';
+import { nameServiceHosts } from '../../../../src/scenario/processes.ts';
 import { loadTestcase } from '../../../../src/tester/load.ts';
 import { parseScenario } from '../../../../src/tester/scenario/read.ts';
 import { runProject, writeProject } from './run-project.ts';

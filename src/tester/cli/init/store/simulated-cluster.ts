@@ -1,7 +1,7 @@
 import { must } from '../../../../base/lib/assert.ts';
 import { dropSnapshots } from '../../../../runner/run/snapshots.ts';
+import { nameServiceHosts } from '../../../../scenario/processes.ts';
 import type { Scenario } from '../../../../scenario/scenario.ts';
-import { nameServiceHosts } from '../../../../scenario/services.ts';
 import { formatLogLine } from '../../../../sim/trace/process-note.ts';
 import { isRunning } from '../../../../sim/world/host.ts';
 import { fetchInSession, formatRequest } from '../../../race/play/fetch.ts';

@@ -10,7 +10,7 @@ import type { WatchedRun } from '../../../../runner/explain/explainer.ts';
 import type { Stop } from '../../../../runner/explain/steps/line.ts';
 import { createWording } from '../../../../runner/run/create-wording.ts';
 import { describeEvent } from '../../../../runner/run/trace.ts';
-import { STEADY_MS } from '../../../../scenario/services.ts';
+import { STEADY_MS } from '../../../../scenario/processes.ts';
 import { isRuntimeFile } from '../../../../sim/trace/disk-event.ts';
 import { findServer, type RareEvent } from '../../../../sim/trace/event.ts';
 import { sanitize, shorten } from '../../../../sim/trace/format/name.ts';

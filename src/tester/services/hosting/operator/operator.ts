@@ -1,21 +1,14 @@
 import { Dice, openStream } from '../../../../base/lib/random.ts';
 import type { Script } from '../../../../base/lib/script.ts';
 import { mapTogether, runScript, sleep } from '../../../../base/lib/script.ts';
-import {
-  countMinMembers,
-  findAction,
-  isSerialAction,
-  isStandby,
-  JOIN,
-  LEAVE,
-} from '../../../../scenario/actions.ts';
+import { countMinMembers, findAction, isSerialAction, JOIN, LEAVE } from '../../../../scenario/actions.ts';
 import type { HostNames } from '../../../../scenario/addresses.ts';
 import { DEFAULT_RECOVERY_TICKS } from '../../../../scenario/expectation.ts';
 import type { Members } from '../../../../scenario/members.ts';
+import { isStandby, runsApplication, type StateGoal } from '../../../../scenario/processes.ts';
 import { isUnchecked } from '../../../../scenario/promises.ts';
 import type { Scenario } from '../../../../scenario/scenario.ts';
 import type { ActionPlan } from '../../../../scenario/services.ts';
-import { runsApplication, type StateGoal } from '../../../../scenario/services.ts';
 import type { CommonNote, Membership } from '../../../../sim/trace/kinds.ts';
 import type { Recorder } from '../../../../sim/trace/recorder.ts';
 import { getRequestInterval } from '../../../../sim/workloads/workload-plan.ts';
