@@ -13,14 +13,14 @@ export type { Json } from '../base/lib/json.ts';
 export type { EventType, HistoryEvent, ProcessName } from '../check/history/event.ts';
 export type { Verb } from '../check/history/verb.ts';
 export type { Answer, ClientRequest, Handlers, NodeContext } from '../scenario/protocol.ts';
+export type { RaceOptions, RaceSummary } from '../tester/api/race.ts';
 export type {
   RaceActor,
   RaceCast,
   RaceSchedule,
   RaceStart,
   RaceStep,
-} from '../scenario/race-schedule.ts';
-export type { RaceOptions, RaceSummary } from '../tester/api/race.ts';
+} from '../tester/plan/race-schedule.ts';
 export type { Difference } from '../tester/race/check/differences.ts';
 export type { RaceResult } from '../tester/race/find-races.ts';
 export type {

@@ -1,9 +1,9 @@
 import { readTestcase } from '../runner/open/parse/testcase.ts';
 import { changeScenario } from '../runner/report/recording/change-scenario.ts';
 import type { RunRequest } from '../runner/report/session/simulator.ts';
-import type { Baseline } from '../scenario/baseline.ts';
 import type { CustomProtocol } from '../scenario/protocol-program.ts';
 import type { Scenario } from '../scenario/scenario.ts';
+import type { Baseline } from './plan/baseline.ts';
 import type { BaselineNeeds } from './scenario/expand/baseline.ts';
 import { type ParsedScenarioFile, readScenarioFile } from './scenario/read.ts';
 

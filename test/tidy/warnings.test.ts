@@ -110,7 +110,7 @@ const REASONS = {
       'the settings let the ring be in flux, or points judge the run; any other is undecided',
     ],
   ],
-  'runner/run/list-caveats.ts': [
+  'tester/services/judge/list-caveats.ts': [
     ["kind: 'warning'", SETTING],
     ["kind: 'warning'", NO_PASS],
     [
@@ -141,8 +141,8 @@ const REASONS = {
     ['describeFailover', SETTING],
     ['operations has no effect', SETTING],
   ],
-  'scenario/placeholders.ts': [['is not filled in', SETTING]],
-  'scenario/shell-syntax.ts': [
+  'tester/plan/placeholders.ts': [['is not filled in', SETTING]],
+  'tester/plan/shell-syntax.ts': [
     ['advice', SETTING],
     ['are sent as they stand', SETTING],
   ],

@@ -10,12 +10,12 @@ import type { Testcase } from '../../runner/open/testcase.ts';
 import { buildScenario } from '../../scenario/build.ts';
 import type { FindingRecord } from '../../scenario/finding.ts';
 import { listHostNames } from '../../scenario/host-names.ts';
-import { listPermissions } from '../../scenario/rounds/limits.ts';
-import type { FaultEffect } from '../../scenario/rounds/scripts.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { NearFinding } from '../explore/search/near.ts';
 import { listOwnActs } from '../explore/search/rounds/plan.ts';
 import { EFFECTS } from '../nemesis/generators/rare-moments.ts';
+import { listPermissions } from '../plan/rounds/limits.ts';
+import type { FaultEffect } from '../plan/rounds/scripts.ts';
 import { parseScenario } from '../scenario/read.ts';
 import { listSituations, planRun } from './search/situations.ts';
 

@@ -1,5 +1,5 @@
 /** Decides how a program of the project is started: as its container does, as its Procfile says, or as usual. */
-import type { ServerName } from '../../scenario/services.ts';
+import type { ServerName } from '../plan/services.ts';
 import { useImageProgram } from './built-programs.ts';
 import { type Container, translatePaths } from './container.ts';
 import type { Application } from './draft.ts';

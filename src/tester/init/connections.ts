@@ -4,7 +4,7 @@
  */
 
 import { SERVER_PORTS } from '../../scenario/processes.ts';
-import type { ServerName } from '../../scenario/services.ts';
+import type { ServerName } from '../plan/services.ts';
 import { PASSWORD } from '../services/load/hide-secret.ts';
 import { formatUrl, parseUrl, type ServerUrl } from '../services/load/server-url.ts';
 import {

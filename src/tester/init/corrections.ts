@@ -1,7 +1,7 @@
 /** Corrects a draft by what its start has shown. Each rule changes the draft, and yields what it has changed. */
 
 import { SERVER_PORTS } from '../../scenario/processes.ts';
-import type { ServerName } from '../../scenario/services.ts';
+import type { ServerName } from '../plan/services.ts';
 import { readStack } from './application.ts';
 import { connect } from './connections.ts';
 import { addServer, type Draft, isNameTaken, type Server, type Service } from './draft.ts';

@@ -1,5 +1,5 @@
 /** What `init` has found in a project. The readers fill it in, and `format.ts` writes it as a scenario. */
-import type { ServerName } from '../../scenario/services.ts';
+import type { ServerName } from '../plan/services.ts';
 import type { Variables } from './variables.ts';
 
 export interface Draft {

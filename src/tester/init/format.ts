@@ -1,9 +1,9 @@
 /** Writes a draft as a scenario for people to read and edit. */
 
 import { Document, isCollection, isScalar, isSeq, visit } from 'yaml';
-import { escapePlaceholders } from '../../scenario/placeholders.ts';
 import { SERVER_PORTS } from '../../scenario/processes.ts';
 import { quoteWord } from '../../systems/process/command-words.ts';
+import { escapePlaceholders } from '../plan/placeholders.ts';
 import { type Application, chooseFreeName, type Draft, type Server } from './draft.ts';
 
 type Fields = Readonly<Record<string, unknown>>;

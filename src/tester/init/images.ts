@@ -1,7 +1,7 @@
 /** What stands in for the well-known images. No image is ever run. */
 
 import { SERVER_PORTS } from '../../scenario/processes.ts';
-import type { ServerName } from '../../scenario/services.ts';
+import type { ServerName } from '../plan/services.ts';
 import type { Container } from './container.ts';
 import type { Application } from './draft.ts';
 import { isInstalled } from './shell-line.ts';

@@ -1,7 +1,7 @@
 /** Reads a database or cache from its command, and the variables that its official image and Bitnami's document. */
 
-import type { ServerName } from '../../scenario/services.ts';
 import { splitCommand } from '../../systems/process/command-words.ts';
+import type { ServerName } from '../plan/services.ts';
 import { PASSWORD } from '../services/load/hide-secret.ts';
 import { type Container, findInProject } from './container.ts';
 import type { Server } from './draft.ts';

@@ -2,7 +2,7 @@
 
 import { rotate } from '../../base/lib/order.ts';
 import type { SwarmKind } from '../../scenario/faults/swarm-kinds.ts';
-import type { Step } from '../../scenario/rounds/scripts.ts';
+import type { Step } from '../plan/rounds/scripts.ts';
 import {
   BRIEF,
   type FaultGenerator,

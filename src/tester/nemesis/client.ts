@@ -8,7 +8,6 @@ import { Dice, openStream, type RandomStream } from '../../base/lib/random.ts';
 import { NEVER } from '../../base/lib/ratio.ts';
 import { type Key, key as toKey } from '../../base/model/ids.ts';
 import { type Operation, writtenValue } from '../../base/model/operation.ts';
-import type { Scripts } from '../../scenario/rounds/scripts.ts';
 import { listTargetHosts } from '../../scenario/scenario.ts';
 import { createFirstWrite, drawValue } from '../../sim/clients/draw-operation.ts';
 import {
@@ -17,6 +16,7 @@ import {
   isDeletedKey,
   type WorkloadPlan,
 } from '../../sim/workloads/workload-plan.ts';
+import type { Scripts } from '../plan/rounds/scripts.ts';
 import type { ActLog } from './act-log.ts';
 import type { Context, Ticks } from './context.ts';
 

@@ -2,13 +2,13 @@
 
 import { must } from '../../base/lib/assert.ts';
 import type { Key } from '../../base/model/ids.ts';
-import type { RoundLimits } from '../../scenario/rounds/limits.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { findServer, type RareEvent } from '../../sim/trace/event.ts';
 import { readFaultChange } from '../../sim/trace/fault-periods.ts';
 import { isDeletedKey } from '../../sim/workloads/workload-plan.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 import type { LeaderFinder, SecretMasks } from '../../sim/world/simulation-options.ts';
+import type { RoundLimits } from '../plan/rounds/limits.ts';
 import { type Moment, MomentWatch } from './moments.ts';
 
 /** A script yields once in each tick. */

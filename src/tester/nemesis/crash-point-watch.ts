@@ -1,7 +1,7 @@
 /** Lists the crash points that the hosts pass, and what has been tried at each. */
 
-import type { CrashPoint, Scripts } from '../../scenario/rounds/scripts.ts';
 import type { PointCall, PowerLoss } from '../../sim/trace/crash-form.ts';
+import type { CrashPoint, Scripts } from '../plan/rounds/scripts.ts';
 import type { Context } from './context.ts';
 import type { Nemesis } from './nemesis.ts';
 import { createCrashPoint, isTearable, isWrite } from './tried-points.ts';

@@ -1,10 +1,10 @@
 /** A generator lists steps, which get their times before the run. A step with a script chooses the rest during the run. */
 
 import { rotate } from '../../base/lib/order.ts';
-import type { Baseline } from '../../scenario/baseline.ts';
 import type { SwarmRandom } from '../../scenario/faults/draw/swarm-random.ts';
-import type { RoundLimits } from '../../scenario/rounds/limits.ts';
-import type { CrashPoint, Step, Target } from '../../scenario/rounds/scripts.ts';
+import type { Baseline } from '../plan/baseline.ts';
+import type { RoundLimits } from '../plan/rounds/limits.ts';
+import type { CrashPoint, Step, Target } from '../plan/rounds/scripts.ts';
 import type { ExtraClient } from './client.ts';
 import type { Context } from './context.ts';
 import type { CrashPointWatch } from './crash-point-watch.ts';

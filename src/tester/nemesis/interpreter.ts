@@ -2,11 +2,11 @@
 
 import { must } from '../../base/lib/assert.ts';
 import type { Improviser, Played } from '../../runner/run/improviser.ts';
-import type { CrashPoint, RareWork, Scripts } from '../../scenario/rounds/scripts.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { Act } from '../../sim/acts/act.ts';
 import type { Recorder } from '../../sim/trace/recorder.ts';
 import type { LeaderFinder, SecretMasks } from '../../sim/world/simulation-options.ts';
+import type { CrashPoint, RareWork, Scripts } from '../plan/rounds/scripts.ts';
 import { findScripts } from '../plan/scenario.ts';
 import { ActLog } from './act-log.ts';
 import { ExtraClient } from './client.ts';

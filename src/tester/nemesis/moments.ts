@@ -5,7 +5,6 @@
 
 import { cut, isText } from '../../base/lib/readable-text.ts';
 import { toPlainText } from '../../base/lib/terminal-codes.ts';
-import type { RoundLimits } from '../../scenario/rounds/limits.ts';
 import { RANDOM_VALUE_LENGTH } from '../../sim/clients/draw-operation.ts';
 import { type DiskEvent, UNLOGGED_CHANGE } from '../../sim/trace/disk-event.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
@@ -13,6 +12,7 @@ import { findServer } from '../../sim/trace/event.ts';
 import type { SocketEvent } from '../../sim/trace/socket-event.ts';
 import { hostNumber } from '../../sim/world/node-ids.ts';
 import type { SecretMasks } from '../../sim/world/simulation-options.ts';
+import type { RoundLimits } from '../plan/rounds/limits.ts';
 
 /** Something that a server has just done. */
 export interface Moment {

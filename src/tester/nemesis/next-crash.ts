@@ -4,8 +4,8 @@
  */
 
 import { hashText } from '../../base/lib/hash.ts';
-import type { CrashPoint } from '../../scenario/rounds/scripts.ts';
 import type { CrashForm } from '../../sim/trace/crash-form.ts';
+import type { CrashPoint } from '../plan/rounds/scripts.ts';
 import {
   findTrigger,
   isDangerous,

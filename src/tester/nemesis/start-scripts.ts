@@ -1,4 +1,4 @@
-import type { Round, RowRun, Scripts } from '../../scenario/rounds/scripts.ts';
+import type { Round, RowRun, Scripts } from '../plan/rounds/scripts.ts';
 import type { Ticks } from './context.ts';
 import type { Stage } from './generator.ts';
 import { playCrashPoints } from './generators/crash-points.ts';

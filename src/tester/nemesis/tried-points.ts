@@ -1,8 +1,8 @@
 /** What has been tried at each crash point, and what is left for the next run of a row. */
 
-import type { RoundLimits } from '../../scenario/rounds/limits.ts';
-import type { CrashPoint } from '../../scenario/rounds/scripts.ts';
 import { type CrashForm, PLAIN_STATES, type PointCall } from '../../sim/trace/crash-form.ts';
+import type { RoundLimits } from '../plan/rounds/limits.ts';
+import type { CrashPoint } from '../plan/rounds/scripts.ts';
 
 /** A row's budget: so many kills at points, or twice as many power failures. */
 const MAX_KILLS = 40;

@@ -1,11 +1,11 @@
 /** What a scenario of services has besides the fields that the runner reads. */
 
-import type { Baseline } from '../../scenario/baseline.ts';
-import type { RoundLimits } from '../../scenario/rounds/limits.ts';
-import type { Scripts } from '../../scenario/rounds/scripts.ts';
 import { hasAdapter, type Scenario } from '../../scenario/scenario.ts';
-import type { ProcessPlan, RacePlan, RaceSettings, WorkloadHostPlan } from '../../scenario/services.ts';
-import { listApis, type StatedResponse, type StoreApi } from '../../scenario/store-api.ts';
+import type { Baseline } from './baseline.ts';
+import type { RoundLimits } from './rounds/limits.ts';
+import type { Scripts } from './rounds/scripts.ts';
+import type { ProcessPlan, RacePlan, RaceSettings, WorkloadHostPlan } from './services.ts';
+import { listApis, type StatedResponse, type StoreApi } from './store-api.ts';
 
 declare module '../../scenario/scenario.ts' {
   interface Scenario {

@@ -3,7 +3,7 @@
  * parameter, but not that `lily` in `/ponds/lily` is one.
  */
 import { maskText } from '../../base/os/secrets.ts';
-import type { RacePlan } from '../../scenario/services.ts';
+import type { RacePlan } from '../plan/services.ts';
 import type { RecordedFinding } from './finding.ts';
 
 /** Turns `POST /ponds/lily/visits` into `POST /ponds/?/visits`, and returns an unknown route as it is. */

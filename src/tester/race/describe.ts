@@ -3,7 +3,7 @@
 import { unreachable } from '../../base/lib/assert.ts';
 import { formatCount } from '../../base/lib/words.ts';
 import { maskText } from '../../base/os/secrets.ts';
-import type { RaceSchedule } from '../../scenario/race-schedule.ts';
+import type { RaceSchedule } from '../plan/race-schedule.ts';
 import type { Clash } from '../services/explain/traffic/run-traffic.ts';
 import { abbreviate } from '../services/explain/traffic/story-rows.ts';
 import { advise } from './advice.ts';

@@ -3,8 +3,8 @@
  * unfair one, such as one that never releases a hold, or that leaves out a request which the serial orders have.
  */
 
-import type { RaceCast, RaceSchedule } from '../../scenario/race-schedule.ts';
-import type { RaceSettings } from '../../scenario/services.ts';
+import type { RaceCast, RaceSchedule } from '../plan/race-schedule.ts';
+import type { RaceSettings } from '../plan/services.ts';
 import type { KnownRequest } from './operations.ts';
 import type { Survey } from './play/survey.ts';
 import { STRATEGIES } from './strategies/all-strategies.ts';

@@ -2,8 +2,8 @@
 
 import { Budget } from '../../base/os/budget.ts';
 import { AcceptedKeys } from '../../runner/search/accepted/accepted-keys.ts';
-import type { RaceSchedule } from '../../scenario/race-schedule.ts';
-import { DEFAULT_IDLE_MS, type RacePlan, type RaceSettings } from '../../scenario/services.ts';
+import type { RaceSchedule } from '../plan/race-schedule.ts';
+import { DEFAULT_IDLE_MS, type RacePlan, type RaceSettings } from '../plan/services.ts';
 import { createSavedDeclarer, type RouteDeclarer } from './declared-routes.ts';
 import type { RaceExecutor } from './executors.ts';
 import { hasFairSteps, isPlannedCast } from './fair-schedule.ts';

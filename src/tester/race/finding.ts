@@ -1,7 +1,7 @@
 /** What `orrery race` reports. All of it is plain data, and its texts are the application's own. */
 
-import type { RaceSchedule } from '../../scenario/race-schedule.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
+import type { RaceSchedule } from '../plan/race-schedule.ts';
 import type { RunTraffic } from '../services/explain/traffic/run-traffic.ts';
 import type { Difference } from './check/differences.ts';
 

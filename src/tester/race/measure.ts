@@ -1,4 +1,4 @@
-import type { RaceSchedule } from '../../scenario/race-schedule.ts';
+import type { RaceSchedule } from '../plan/race-schedule.ts';
 import type { TableChange } from '../services/traffic/stored-data.ts';
 import { subtract } from '../services/traffic/stored-data.ts';
 import { type ControlKind, measureNoise, type Noise } from './check/noise.ts';

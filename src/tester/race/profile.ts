@@ -1,7 +1,7 @@
 /** Measures what one request does alone. */
 
 import { hasCredential } from '../../base/os/secrets.ts';
-import { inTurn, type RaceCast } from '../../scenario/race-schedule.ts';
+import { inTurn, type RaceCast } from '../plan/race-schedule.ts';
 import { isSafeMethod } from '../services/explain/traffic/effects.ts';
 import { isOnFile } from '../services/traffic/files.ts';
 import { type Footprint, subtract } from '../services/traffic/stored-data.ts';

@@ -1,9 +1,9 @@
 /** Finds the run that the scenario of a finding stands for: that of its schedule, or else the first of its search. */
 import { must } from '../../base/lib/assert.ts';
 import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
-import type { RaceSchedule } from '../../scenario/race-schedule.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
+import type { RaceSchedule } from '../plan/race-schedule.ts';
 import { createSavedDeclarer, withDeclaredRoute } from './declared-routes.ts';
 import { createExecutor, type RaceExecutor } from './executors.ts';
 import { DEFAULT_BUDGET_MS, findRaces, type RaceResult } from './find-races.ts';

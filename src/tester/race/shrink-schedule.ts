@@ -1,5 +1,5 @@
 /** Makes the schedule of a finding smaller, one change at a time, for as long as it has the same cause. */
-import type { RaceSchedule } from '../../scenario/race-schedule.ts';
+import type { RaceSchedule } from '../plan/race-schedule.ts';
 import { hasFairSteps } from './fair-schedule.ts';
 import type { RaceFinding } from './finding.ts';
 

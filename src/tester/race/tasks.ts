@@ -1,7 +1,7 @@
 /** The work of a search, in pieces that any process can do. */
 import { maskKey, maskSecrets } from '../../base/os/secrets.ts';
-import type { RaceCast, RaceSchedule } from '../../scenario/race-schedule.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
+import type { RaceCast, RaceSchedule } from '../plan/race-schedule.ts';
 import { StoreError } from '../services/readers/wire.ts';
 import { UntestableError } from './play/flow.ts';
 import type { Player } from './play/player.ts';

@@ -1,6 +1,6 @@
 /** Takes a trial one step further: plays its next schedule, judges it, and confirms and diagnoses it if it fails. */
 
-import type { RaceCast, RaceSchedule } from '../../scenario/race-schedule.ts';
+import type { RaceCast, RaceSchedule } from '../plan/race-schedule.ts';
 import { isSameData } from './check/compare.ts';
 import { type Cause, diagnose } from './check/diagnose.ts';
 import { judge, type RaceJudgement } from './check/judge.ts';

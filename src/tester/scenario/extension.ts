@@ -3,12 +3,12 @@
 import { formatCount } from '../../base/lib/words.ts';
 import type { ExternalSystem } from '../../runner/external-system.ts';
 import { nameHosts } from '../../runner/run/create-wording.ts';
-import { listActions } from '../../scenario/actions.ts';
-import type { Baseline } from '../../scenario/baseline.ts';
 import type { FileExtension, ScenarioFile } from '../../scenario/file/scenario-fields.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { hasAdapter } from '../../scenario/scenario.ts';
 import { withRounds } from '../nemesis/plan/expand.ts';
+import { listActions } from '../plan/actions.ts';
+import type { Baseline } from '../plan/baseline.ts';
 import { hasOwnClient } from '../plan/scenario.ts';
 import { createServicesJudge } from '../services/judge/services-judge.ts';
 import { completeScenario, completeWorkload } from './expand/complete.ts';

@@ -2,11 +2,11 @@
 
 import { assert } from '../../base/lib/assert.ts';
 import type { ScenarioFormat } from '../../runner/external-system.ts';
-import { toBaselineField } from '../../scenario/baseline.ts';
 import type { Fields } from '../../scenario/format/acts.ts';
 import { omitUndefined } from '../../scenario/format/scenario.ts';
 import { isWorkloadHost } from '../../scenario/processes.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
+import { toBaselineField } from '../plan/baseline.ts';
 import { findScripts } from '../plan/scenario.ts';
 import { movePaths } from './move-paths.ts';
 import { listSettingRemarks } from './setting-remarks.ts';

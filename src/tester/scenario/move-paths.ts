@@ -1,5 +1,5 @@
 import type { Scenario } from '../../scenario/scenario.ts';
-import type { ProcessPlan, WorkloadHostPlan } from '../../scenario/services.ts';
+import type { ProcessPlan, WorkloadHostPlan } from '../plan/services.ts';
 
 type Move = (path: string) => string;
 

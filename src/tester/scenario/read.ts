@@ -2,11 +2,11 @@
 
 import * as runner from '../../runner/open/parse/scenario-file.ts';
 import type { ParsedTestcase } from '../../runner/open/parse/testcase.ts';
-import type { Baseline } from '../../scenario/baseline.ts';
 import type { ScenarioFile } from '../../scenario/file/scenario-fields.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import type { ProcessPlan } from '../../scenario/services.ts';
 import { type RoundChoice, withRounds } from '../nemesis/plan/expand.ts';
+import type { Baseline } from '../plan/baseline.ts';
+import type { ProcessPlan } from '../plan/services.ts';
 import { type BaselineNeeds, findBaselineNeeds } from './expand/baseline.ts';
 import { planServicesWithReruns } from './expand/services.ts';
 import { buildWithBaseline, TESTER_EXTENSION } from './extension.ts';

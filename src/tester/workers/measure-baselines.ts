@@ -2,7 +2,7 @@
 
 import type { Testcase, TestcaseText } from '../../runner/open/testcase.ts';
 import { LostWorkerError, type PoolOptions, PoolWorker } from '../../runner/search/pool/worker-pool.ts';
-import type { Baseline } from '../../scenario/baseline.ts';
+import type { Baseline } from '../plan/baseline.ts';
 import { createMeasurementError } from '../services/load/measured-testcase.ts';
 
 export interface BaselineJob {

@@ -3,8 +3,8 @@ import { createFileSchema } from '../../../src/runner/open/parse/scenario-file.t
 import { MAX_HOST_COUNT } from '../../../src/scenario/file/cluster-fields.ts';
 import { createEntrySchemas } from '../../../src/scenario/file/fault-field.ts';
 import { createOutline, type Outline, type OutlineField } from '../../../src/scenario/file/outline.ts';
-import { API_FIELDS } from '../../../src/scenario/store-api.ts';
 import { resolveSettings } from '../../../src/store/node/profiles.ts';
+import { API_FIELDS } from '../../../src/tester/plan/store-api.ts';
 import { TESTER_FIELDS } from '../../../src/tester/scenario/file/tester-fields.ts';
 import { code, plain, table } from './table.ts';
 

@@ -38,7 +38,7 @@ const GUARDS = {
   ],
   'src/tester/grade/': [CELLS, RUNS, FAULTS, PINNED],
   'src/tester/nemesis/': [FAULTS, CELLS, PINNED],
-  'src/scenario/rounds/': [FAULTS, CELLS, PINNED],
+  'src/tester/plan/rounds/': [FAULTS, CELLS, PINNED],
   'src/tester/services/kernel/disk/': [
     filesUnder('test/tester/services/kernel/disk').filter((file) => file.endsWith('.test.ts')),
   ],

@@ -1,8 +1,8 @@
 /** Small applications with bugs that the variable FIXED removes. */
 
 import { join } from 'node:path';
-import type { RaceSettings } from '../../../src/scenario/services.ts';
 import { quoteWord } from '../../../src/systems/process/command-words.ts';
+import type { RaceSettings } from '../../../src/tester/plan/services.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 
 export const APPS_FOLDER = join(repositoryRoot, 'test/tester/race/apps');

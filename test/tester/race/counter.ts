@@ -4,7 +4,7 @@ import { appendFileSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import { APPLICATION_FILE } from '../../../src/base/os/home.ts';
-import type { RaceSchedule } from '../../../src/scenario/race-schedule.ts';
+import type { RaceSchedule } from '../../../src/tester/plan/race-schedule.ts';
 import { SHORT_RUNS } from '../../cli/application.ts';
 import { writeProject } from '../services/hosting/run-project.ts';
 

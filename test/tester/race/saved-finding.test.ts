@@ -2,7 +2,7 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
 import { race } from '../../../src/api/index.ts';
-import type { RaceSchedule, RaceStep } from '../../../src/scenario/race-schedule.ts';
+import type { RaceSchedule, RaceStep } from '../../../src/tester/plan/race-schedule.ts';
 import { hasFairSteps } from '../../../src/tester/race/fair-schedule.ts';
 import { needs, REDIS, TRACER } from '../../needs.ts';
 import { raceCounter, saveFinding, startUntil } from './counter.ts';

@@ -1,6 +1,6 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: these are the placeholders of a scenario
 import test from 'ava';
-import { escapePlaceholders, fillPlaceholders, listUnfilled } from '../../../src/scenario/placeholders.ts';
+import { escapePlaceholders, fillPlaceholders, listUnfilled } from '../../../src/tester/plan/placeholders.ts';
 
 function planHosts(command: string) {
   const plans = [

@@ -1,6 +1,6 @@
 import test from 'ava';
-import { adviseOnShell, listShellRemarks } from '../../../src/scenario/shell-syntax.ts';
 import { splitCommand } from '../../../src/systems/process/command-words.ts';
+import { adviseOnShell, listShellRemarks } from '../../../src/tester/plan/shell-syntax.ts';
 import { fillCommandWords } from '../../../src/tester/services/transports/command.ts';
 
 const suggest = (command: string): string => JSON.parse(/write (".*"), or/.exec(adviseOnShell(command))[1]);

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { groupStateHosts } from '../../../src/scenario/state-groups.ts';
+import { groupStateHosts } from '../../../src/tester/plan/state-groups.ts';
 
 for (const [services, expected] of [
   ['db db db', { db: [1, 2, 3] }],

@@ -5,10 +5,10 @@ import type { OpenedRun } from '../../../cli/open-run.ts';
 import { err } from '../../../cli/output.ts';
 import type { Failure } from '../../../runner/explain/identity/failures.ts';
 import { formatBriefScenario } from '../../../runner/open/parse/format-scenario.ts';
+import { relocateScenarioPaths } from '../../../runner/open/relocate.ts';
 import { shrink } from '../../../runner/shrink/shrink.ts';
 import type { Size } from '../../../runner/shrink/size.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
-import { relocateScenarioPaths } from '../../../systems/protocol/load/relocate.ts';
 import { limitRuns } from './limit-runs.ts';
 
 const MAX_SHRINK_RUNS = 2000;

@@ -6,9 +6,9 @@
 import { canonicalJson } from '../../../base/lib/json.ts';
 import { MAX_SEED } from '../../../base/lib/random.ts';
 import type { FindingRecord } from '../../../scenario/finding.ts';
-import type { Tactics } from '../../../scenario/rounds/scripts.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import type { RoundChoice } from '../../nemesis/plan/expand.ts';
+import type { Tactics } from '../../plan/rounds/scripts.ts';
 import { toSchedule } from './rounds/plan.ts';
 import type { Trial } from './trial.ts';
 

@@ -1,8 +1,6 @@
 /** What the rows say of their crash points. */
 
 import { formatCount, joinWithAnd } from '../../../base/lib/words.ts';
-import type { Baseline } from '../../../scenario/baseline.ts';
-import type { CrashPoint } from '../../../scenario/rounds/scripts.ts';
 import {
   isDangerous,
   isMissed,
@@ -12,6 +10,8 @@ import {
   listUntearableLogs,
   listUrgentPoints,
 } from '../../nemesis/tried-points.ts';
+import type { Baseline } from '../../plan/baseline.ts';
+import type { CrashPoint } from '../../plan/rounds/scripts.ts';
 import { CRASH_KINDS, listRarePoints, type Row } from '../search/row.ts';
 
 export interface CrashPointReport {

@@ -6,9 +6,9 @@
 import { must } from '../../../base/lib/assert.ts';
 import { rotate } from '../../../base/lib/order.ts';
 import { Budget } from '../../../base/os/budget.ts';
-import { NO_FAILOVER } from '../../../scenario/rounds/failover.ts';
-import type { RoundLimits } from '../../../scenario/rounds/limits.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
+import { NO_FAILOVER } from '../../plan/rounds/failover.ts';
+import type { RoundLimits } from '../../plan/rounds/limits.ts';
 import { adviseDeletes, omitsDeletes } from '../../services/report/gaps.ts';
 import { aimFaults } from './aim-faults.ts';
 import { chooseSituations, FIRST_ROWS, findIdleChoice, sortByLikelyFailure } from './choose-rows.ts';

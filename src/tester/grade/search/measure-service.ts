@@ -6,8 +6,8 @@ import { isAccepted } from '../../../check/recovery/hosts.ts';
 import type { TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { WatchedRun } from '../../../runner/explain/explainer.ts';
 import { listAccesses } from '../../../runner/run/recovery/judge-recovery.ts';
-import type { Round } from '../../../scenario/rounds/scripts.ts';
 import { FIRST_PROBE_ID, getRequestInterval } from '../../../sim/workloads/workload-plan.ts';
+import type { Round } from '../../plan/rounds/scripts.ts';
 import { listPeriods } from '../../services/explain/trail/periods.ts';
 
 export interface Service {

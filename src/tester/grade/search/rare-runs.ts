@@ -1,11 +1,11 @@
 /** The further runs of a promised row, which crash the hosts around an operator's action or a slow timer. */
 
 import { must } from '../../../base/lib/assert.ts';
-import type { RoundLimits } from '../../../scenario/rounds/limits.ts';
-import type { CrashPoint, RareWork, RowRun } from '../../../scenario/rounds/scripts.ts';
 import type { Hits } from '../../nemesis/interpreter.ts';
 import type { RoundChoice } from '../../nemesis/plan/expand.ts';
 import { getPause, isMissed, listCalls } from '../../nemesis/tried-points.ts';
+import type { RoundLimits } from '../../plan/rounds/limits.ts';
+import type { CrashPoint, RareWork, RowRun } from '../../plan/rounds/scripts.ts';
 import type { Timers } from '../../services/baseline/find-timers.ts';
 import { CRASH_KINDS, listRarePoints, type Row } from './row.ts';
 

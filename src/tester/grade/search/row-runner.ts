@@ -3,9 +3,9 @@
 import { must } from '../../../base/lib/assert.ts';
 import { MAX_SEED } from '../../../base/lib/random.ts';
 import { runInOrder } from '../../../base/os/run-in-order.ts';
-import type { RoundLimits } from '../../../scenario/rounds/limits.ts';
 import { planNearTrial } from '../../explore/search/near.ts';
 import { shareCrashPoints } from '../../nemesis/tried-points.ts';
+import type { RoundLimits } from '../../plan/rounds/limits.ts';
 import type { Timers } from '../../services/baseline/find-timers.ts';
 import { type DueRun, hasSameCause } from './earlier-cause.ts';
 import type { CutTask, Grader, GradingOptions, RowResult, RowTask } from './grader.ts';

@@ -1,15 +1,15 @@
 /** The rows of a store's table: the generators that have a title, the actions, and the scenario's own rounds. */
 
 import { must } from '../../../base/lib/assert.ts';
-import { JOIN, LEAVE } from '../../../scenario/actions.ts';
 import { SwarmRandom } from '../../../scenario/faults/draw/swarm-random.ts';
-import type { RowRun } from '../../../scenario/rounds/scripts.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { type CatalogueEntry, chooseRestart, listCatalogue } from '../../nemesis/catalogue.ts';
 import { listTargets, type Plan } from '../../nemesis/generator.ts';
 import { allows, isDestructive, takesMajority } from '../../nemesis/nemesis.ts';
 import type { RoundChoice } from '../../nemesis/plan/expand.ts';
 import { findObstacle } from '../../nemesis/plan/select.ts';
+import { JOIN, LEAVE } from '../../plan/actions.ts';
+import type { RowRun } from '../../plan/rounds/scripts.ts';
 
 export interface Situation {
   /** For files and scripts. */

@@ -1,10 +1,10 @@
 /** Derives from the rows of single faults which of them a store can be held to. */
 
 import { type Expectation, UNCHECKED } from '../../../scenario/expectation.ts';
-import type { RoundLimits } from '../../../scenario/rounds/limits.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { BUSY, BUSY_KILL, NO_FAULT } from '../../nemesis/catalogue.ts';
 import type { RoundChoice } from '../../nemesis/plan/expand.ts';
+import type { RoundLimits } from '../../plan/rounds/limits.ts';
 import { findPromise, getReadChecker, listModels } from './checks.ts';
 import type { Row } from './row.ts';
 import { OWN_ROUNDS, type Situation } from './situations.ts';

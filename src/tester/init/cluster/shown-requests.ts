@@ -1,8 +1,8 @@
 /** Turns the requests that a README shows into templates. They are guesses, which `init` tries. */
 import { attempt } from '../../../base/lib/attempt.ts';
 import { type Json, tryParseJson } from '../../../base/lib/json.ts';
-import type { HttpRoute } from '../../../scenario/http-api.ts';
 import { splitCommand } from '../../../systems/process/command-words.ts';
+import type { HttpRoute } from '../../plan/http-api.ts';
 import type { Folder } from '../folder.ts';
 import { isInstalled, needsShell } from '../shell-line.ts';
 import { CLIENT, LAUNCH, listCodeSections, readReadme, useBuiltPrograms } from './readme.ts';

@@ -3,9 +3,9 @@
  * watcher describes each process that gets a listening socket, from /proc. Bash's trace has the other commands.
  */
 import { stringify } from 'yaml';
-import { escapePlaceholders } from '../../../scenario/placeholders.ts';
 import { sanitizeOutput } from '../../../sim/trace/format/name.ts';
 import { quoteWord } from '../../../systems/process/command-words.ts';
+import { escapePlaceholders } from '../../plan/placeholders.ts';
 import type { StartScript } from './start-scripts.ts';
 
 export interface WatchedProcess {

@@ -1,7 +1,7 @@
 /** What follows a crash at a point. A start that mishandles its files often loses nothing yet, until the power fails again. */
 
 import type { Key } from '../../../base/model/ids.ts';
-import type { CrashPoint } from '../../../scenario/rounds/scripts.ts';
+import type { CrashPoint } from '../../plan/rounds/scripts.ts';
 import type { Ticks } from '../context.ts';
 import type { CrashStage } from '../generator.ts';
 import { isDangerous, isWrite } from '../tried-points.ts';

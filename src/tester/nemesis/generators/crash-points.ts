@@ -5,7 +5,7 @@
 
 import { must } from '../../../base/lib/assert.ts';
 import { hashText } from '../../../base/lib/hash.ts';
-import type { CrashPoint, Round } from '../../../scenario/rounds/scripts.ts';
+import type { CrashPoint, Round } from '../../plan/rounds/scripts.ts';
 import type { Ticks } from '../context.ts';
 import { type CrashStage, type FaultGenerator, LONG, type Stage } from '../generator.ts';
 import { type Candidate, chooseNextCrash, countMisses, type NextCrash } from '../next-crash.ts';

@@ -3,7 +3,7 @@
 import { rotate } from '../../../base/lib/order.ts';
 import { NEVER } from '../../../base/lib/ratio.ts';
 import type { Key } from '../../../base/model/ids.ts';
-import type { Round } from '../../../scenario/rounds/scripts.ts';
+import type { Round } from '../../plan/rounds/scripts.ts';
 import type { Ticks } from '../context.ts';
 import type { CrashStage, Stage } from '../generator.ts';
 import { needsOtherLoad } from '../tried-points.ts';

@@ -2,8 +2,8 @@
 
 import { rotate } from '../../../base/lib/order.ts';
 import { isTraced } from '../../../scenario/processes.ts';
-import { RECOVERY_FAILOVERS } from '../../../scenario/rounds/limits.ts';
-import type { Round } from '../../../scenario/rounds/scripts.ts';
+import { RECOVERY_FAILOVERS } from '../../plan/rounds/limits.ts';
+import type { Round } from '../../plan/rounds/scripts.ts';
 import type { Ticks } from '../context.ts';
 import type { Stage } from '../generator.ts';
 import type { Outage } from '../nemesis.ts';

@@ -2,9 +2,9 @@
 
 import { must } from '../../../base/lib/assert.ts';
 import { hashText } from '../../../base/lib/hash.ts';
-import type { CrashPoint, Round } from '../../../scenario/rounds/scripts.ts';
 import type { CrashForm } from '../../../sim/trace/crash-form.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
+import type { CrashPoint, Round } from '../../plan/rounds/scripts.ts';
 import type { Ticks } from '../context.ts';
 import { type CrashStage, LONG, type Stage } from '../generator.ts';
 import { testRarity } from '../next-crash.ts';

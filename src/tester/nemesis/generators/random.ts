@@ -1,8 +1,8 @@
 /** The generators whose kinds of fault the seed draws, among those that are allowed. */
 
 import { rotate } from '../../../base/lib/order.ts';
-import { MAX_FAILOVER_TICKS } from '../../../scenario/rounds/failover.ts';
-import type { Step, Target } from '../../../scenario/rounds/scripts.ts';
+import { MAX_FAILOVER_TICKS } from '../../plan/rounds/failover.ts';
+import type { Step, Target } from '../../plan/rounds/scripts.ts';
 import { BRIEF, type FaultGenerator, fault, oneOf } from '../generator.ts';
 import { allows, isDestructive } from '../nemesis.ts';
 

@@ -1,7 +1,7 @@
 /** Reacts to rare moments with faults. One run thus tries dozens of them, each in the state that the earlier ones have left. */
 
 import { Dice, openStream } from '../../../base/lib/random.ts';
-import type { Fault, FaultEffect, Tactics } from '../../../scenario/rounds/scripts.ts';
+import type { Fault, FaultEffect, Tactics } from '../../plan/rounds/scripts.ts';
 import type { Ticks } from '../context.ts';
 import type { Stage } from '../generator.ts';
 import { ACKNOWLEDGEMENT, type Moment } from '../moments.ts';

@@ -6,8 +6,8 @@
 
 import { must } from '../../../base/lib/assert.ts';
 import { rotate } from '../../../base/lib/order.ts';
-import { RECOVERY_FAILOVERS, type RoundLimits } from '../../../scenario/rounds/limits.ts';
-import type { CrashPoint, RareWork, Round, Step } from '../../../scenario/rounds/scripts.ts';
+import { RECOVERY_FAILOVERS, type RoundLimits } from '../../plan/rounds/limits.ts';
+import type { CrashPoint, RareWork, Round, Step } from '../../plan/rounds/scripts.ts';
 import type { Context, Ticks } from '../context.ts';
 import type { Plan, Stage } from '../generator.ts';
 import { createRanking } from '../next-crash.ts';

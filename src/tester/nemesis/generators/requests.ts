@@ -2,9 +2,9 @@
 
 import { rotate } from '../../../base/lib/order.ts';
 import { type Key, key as toKey } from '../../../base/model/ids.ts';
-import type { Round } from '../../../scenario/rounds/scripts.ts';
 import { readFaultChange } from '../../../sim/trace/fault-periods.ts';
 import { FIRST_PROBE_ID } from '../../../sim/workloads/workload-plan.ts';
+import type { Round } from '../../plan/rounds/scripts.ts';
 import type { Ticks } from '../context.ts';
 import type { Stage } from '../generator.ts';
 

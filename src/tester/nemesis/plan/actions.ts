@@ -1,13 +1,13 @@
 /** Adds the actions of services to a round. */
 
 import { rotate } from '../../../base/lib/order.ts';
-import { countMinMembers, JOIN, LEAVE } from '../../../scenario/actions.ts';
 import type { SwarmRandom } from '../../../scenario/faults/draw/swarm-random.ts';
 import type { FaultEntry } from '../../../scenario/faults/entry-types.ts';
 import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY } from '../../../scenario/faults/expansion/expansion.ts';
 import type { ScenarioFile } from '../../../scenario/file/scenario-fields.ts';
 import { isStandby } from '../../../scenario/processes.ts';
-import type { RoundLimits } from '../../../scenario/rounds/limits.ts';
+import { countMinMembers, JOIN, LEAVE } from '../../plan/actions.ts';
+import type { RoundLimits } from '../../plan/rounds/limits.ts';
 import { planServiceHosts } from './cluster.ts';
 import { ENTRIES_PER_ROUND } from './forms.ts';
 

@@ -5,8 +5,8 @@ import type { Ratio } from '../../../base/lib/ratio.ts';
 import type { DrawnEntry } from '../../../scenario/faults/draw/fault-generator.ts';
 import type { SwarmRandom } from '../../../scenario/faults/draw/swarm-random.ts';
 import type { ScenarioFile } from '../../../scenario/file/scenario-fields.ts';
-import type { BusyLimits, RoundCluster } from '../../../scenario/rounds/limits.ts';
-import type { Round } from '../../../scenario/rounds/scripts.ts';
+import type { BusyLimits, RoundCluster } from '../../plan/rounds/limits.ts';
+import type { Round } from '../../plan/rounds/scripts.ts';
 import { fixLatency } from './forms.ts';
 
 /**

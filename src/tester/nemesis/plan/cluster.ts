@@ -2,7 +2,6 @@
 
 import { majorityOf } from '../../../base/lib/numbers.ts';
 import { getLargerQuorum } from '../../../base/model/quorums.ts';
-import { listActions, listMembers } from '../../../scenario/actions.ts';
 import { findRefusal } from '../../../scenario/check/fault-refusals.ts';
 import { SwarmRandom } from '../../../scenario/faults/draw/swarm-random.ts';
 import { listHosts } from '../../../scenario/faults/expansion/choose-hosts.ts';
@@ -10,9 +9,10 @@ import type { SwarmKind } from '../../../scenario/faults/swarm-kinds.ts';
 import { DEFAULT_REPLICAS } from '../../../scenario/file/cluster-fields.ts';
 import type { ScenarioFile } from '../../../scenario/file/scenario-fields.ts';
 import type { SwarmRanges } from '../../../scenario/file/swarm-fields.ts';
-import { MIN_FAILOVER_TICKS } from '../../../scenario/rounds/failover.ts';
-import type { RoundCluster } from '../../../scenario/rounds/limits.ts';
 import type { HostPlan } from '../../../scenario/scenario.ts';
+import { listActions, listMembers } from '../../plan/actions.ts';
+import { MIN_FAILOVER_TICKS } from '../../plan/rounds/failover.ts';
+import type { RoundCluster } from '../../plan/rounds/limits.ts';
 import { drawEntries, numberEntries } from './forms.ts';
 
 /** None of these destroys durable data or moves a clock. */

@@ -4,7 +4,6 @@
  */
 
 import { must } from '../../../base/lib/assert.ts';
-import type { Baseline } from '../../../scenario/baseline.ts';
 import { expandEntries } from '../../../scenario/expand/acts.ts';
 import { CONVERGE_TICKS } from '../../../scenario/expand/schedule.ts';
 import { planWorkload } from '../../../scenario/expand/workload.ts';
@@ -13,14 +12,11 @@ import { SwarmRandom } from '../../../scenario/faults/draw/swarm-random.ts';
 import type { FaultEntry } from '../../../scenario/faults/entry-types.ts';
 import type { SwarmKind } from '../../../scenario/faults/swarm-kinds.ts';
 import type { ScenarioFile } from '../../../scenario/file/scenario-fields.ts';
-import {
-  describeFailover,
-  MAX_FAILOVER_TICKS,
-  MIN_FAILOVER_TICKS,
-} from '../../../scenario/rounds/failover.ts';
-import type { RoundLimits } from '../../../scenario/rounds/limits.ts';
-import type { RowRun } from '../../../scenario/rounds/scripts.ts';
 import { SHORTEST_LATENCY } from '../../../sim/acts/latency-shape.ts';
+import type { Baseline } from '../../plan/baseline.ts';
+import { describeFailover, MAX_FAILOVER_TICKS, MIN_FAILOVER_TICKS } from '../../plan/rounds/failover.ts';
+import type { RoundLimits } from '../../plan/rounds/limits.ts';
+import type { RowRun } from '../../plan/rounds/scripts.ts';
 import { allowsProbes } from '../client.ts';
 import { needsScripts } from '../start-scripts.ts';
 import { planBusyLimits } from './busy.ts';

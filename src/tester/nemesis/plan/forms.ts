@@ -8,8 +8,8 @@ import { NUMBERS_PER_ENTRY } from '../../../scenario/faults/expansion/expansion.
 import { drawSkewTicks, SKEW_TICKS } from '../../../scenario/faults/hosts/clock.ts';
 import { MAX_LOSS_PERCENT } from '../../../scenario/faults/links/loss.ts';
 import { FAULT_GENERATORS, type SwarmKind } from '../../../scenario/faults/swarm-kinds.ts';
-import type { RoundCluster } from '../../../scenario/rounds/limits.ts';
-import type { Fault } from '../../../scenario/rounds/scripts.ts';
+import type { RoundCluster } from '../../plan/rounds/limits.ts';
+import type { Fault } from '../../plan/rounds/scripts.ts';
 
 export interface PlacedFault extends Fault, Readonly<Record<'at' | 'until' | 'number', number>> {
   readonly hosts: readonly number[];

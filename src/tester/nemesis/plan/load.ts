@@ -2,8 +2,8 @@ import * as v from 'valibot';
 import { must } from '../../../base/lib/assert.ts';
 import type { ScenarioFile } from '../../../scenario/file/scenario-fields.ts';
 import { createWorkloadField } from '../../../scenario/file/workload-fields.ts';
-import type { RoundCluster } from '../../../scenario/rounds/limits.ts';
 import { ONCE_SHARE } from '../../../sim/workloads/workload-plan.ts';
+import type { RoundCluster } from '../../plan/rounds/limits.ts';
 
 type WorkloadSection = NonNullable<ScenarioFile['workload']>;
 

@@ -5,8 +5,8 @@ import type { DrawnEntry } from '../../../scenario/faults/draw/fault-generator.t
 import type { SwarmRandom } from '../../../scenario/faults/draw/swarm-random.ts';
 import type { FaultEntry } from '../../../scenario/faults/entry-types.ts';
 import { FIRST_SWARM_ACT_NUMBER, NUMBERS_PER_ENTRY } from '../../../scenario/faults/expansion/expansion.ts';
-import { RECOVERY_FAILOVERS } from '../../../scenario/rounds/limits.ts';
-import type { Round, Step } from '../../../scenario/rounds/scripts.ts';
+import { RECOVERY_FAILOVERS } from '../../plan/rounds/limits.ts';
+import type { Round, Step } from '../../plan/rounds/scripts.ts';
 import { BRIEF } from '../generator.ts';
 import { drawVictims, needsRest } from '../nemesis.ts';
 import type { DrawnAction, RoundContext, SerialActions } from './actions.ts';

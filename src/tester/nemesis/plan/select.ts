@@ -4,7 +4,7 @@ import { must } from '../../../base/lib/assert.ts';
 import { MAX_SEED } from '../../../base/lib/random.ts';
 import { SwarmRandom } from '../../../scenario/faults/draw/swarm-random.ts';
 import type { SwarmKind } from '../../../scenario/faults/swarm-kinds.ts';
-import type { RowRun, Step } from '../../../scenario/rounds/scripts.ts';
+import type { RowRun, Step } from '../../plan/rounds/scripts.ts';
 import { type CatalogueEntry, findReplicas, listCatalogue } from '../catalogue.ts';
 import { type FaultGenerator, LONG, type Plan } from '../generator.ts';
 import { atEachCrashPoint } from '../generators/crash-points.ts';

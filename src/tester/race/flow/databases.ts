@@ -1,5 +1,5 @@
 /** What the databases of an application tell about a request. */
-import { type DatabasePlan, isDatabase } from '../../../scenario/services.ts';
+import { type DatabasePlan, isDatabase } from '../../plan/services.ts';
 import { unlessRefused } from '../../services/readers/wire.ts';
 import type { Exchange, WireProtocol } from '../../services/traffic/exchange.ts';
 import type { Session } from '../play/session.ts';

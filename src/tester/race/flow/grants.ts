@@ -1,6 +1,6 @@
 /** Finds the role of an account in the simulated database, and changes it. Names only choose what is tried. */
 
-import type { DatabasePlan } from '../../../scenario/services.ts';
+import type { DatabasePlan } from '../../plan/services.ts';
 import { toShownPath } from '../../services/native/project.ts';
 import type { StoredTable, StoreReader } from '../../services/readers/reader.ts';
 import { openSqlite } from '../../services/readers/sqlite.ts';

@@ -7,7 +7,7 @@ import { tryParseJson } from '../../../base/lib/json.ts';
 import { INSTALL_ROOT } from '../../../base/os/home.ts';
 import type { SystemCode } from '../../../runner/external-system.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
-import type { ProcessPlan } from '../../../scenario/services.ts';
+import type { ProcessPlan } from '../../plan/services.ts';
 import type { ServicesCode } from '../../services/hosting/services-code.ts';
 import { NODE_HOOK } from '../../services/native/runtime-hooks.ts';
 import { listCopiedFields } from './copied-fields.ts';

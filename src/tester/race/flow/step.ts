@@ -1,6 +1,6 @@
 /** A request of a flow, with the places in earlier responses from which its values come. */
 
-import type { DatabasePlan } from '../../../scenario/services.ts';
+import type { DatabasePlan } from '../../plan/services.ts';
 import type { Reply } from '../play/fetch.ts';
 import type { Encoding, Operation, Scalar, Schema } from './description.ts';
 import type { Report } from './hook/report.ts';

@@ -8,7 +8,7 @@
 import { must } from '../../../base/lib/assert.ts';
 import { runsApplication } from '../../../scenario/processes.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
-import { isStandIn } from '../../../scenario/services.ts';
+import { isStandIn } from '../../plan/services.ts';
 import { isSafeMethod } from '../../services/explain/traffic/effects.ts';
 import type { ServiceHosting } from '../../services/hosting/service-hosting.ts';
 import { FILE_PORT } from '../../services/traffic/files.ts';

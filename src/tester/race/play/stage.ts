@@ -1,5 +1,5 @@
-import type { RaceActor, RaceSchedule, RaceStart } from '../../../scenario/race-schedule.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
+import type { RaceActor, RaceSchedule, RaceStart } from '../../plan/race-schedule.ts';
 import { subtract, type TableChange } from '../../services/traffic/stored-data.ts';
 import type { ControlKind } from '../check/noise.ts';
 import type { Observation } from '../check/observation.ts';

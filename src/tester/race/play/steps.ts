@@ -1,6 +1,6 @@
 /** Carries out the steps of a schedule. */
 
-import type { RaceStep } from '../../../scenario/race-schedule.ts';
+import type { RaceStep } from '../../plan/race-schedule.ts';
 import type { Response, Statement, Wait } from '../check/observation.ts';
 import { isRefused } from '../check/observation.ts';
 import { type FlowRequest, UntestableError } from './flow.ts';

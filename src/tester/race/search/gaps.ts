@@ -1,7 +1,7 @@
 /** What a search has left out, and whether it may still pass. */
 
 import { maskKey } from '../../../base/os/secrets.ts';
-import type { RacePlan, RaceSettings } from '../../../scenario/services.ts';
+import type { RacePlan, RaceSettings } from '../../plan/services.ts';
 import { isRefused } from '../check/observation.ts';
 import { isNamed, type KnownRequest } from '../operations.ts';
 import type { Survey } from '../play/survey.ts';

@@ -1,6 +1,6 @@
 /** Collects the trials of all strategies, and puts them in order. */
-import type { RaceCast } from '../../../scenario/race-schedule.ts';
-import type { RacePlan, RaceSettings } from '../../../scenario/services.ts';
+import type { RaceCast } from '../../plan/race-schedule.ts';
+import type { RacePlan, RaceSettings } from '../../plan/services.ts';
 import { isNamed, type KnownRequest } from '../operations.ts';
 import { STRATEGIES } from '../strategies/all-strategies.ts';
 import { PRIORITY, type RaceDepth, type RaceDropReason } from '../strategies/strategy.ts';

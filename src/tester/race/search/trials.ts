@@ -1,5 +1,5 @@
 /** Runs the planned trials, one schedule at a time, and those that they lead to. */
-import type { RaceCast } from '../../../scenario/race-schedule.ts';
+import type { RaceCast } from '../../plan/race-schedule.ts';
 import type { RecordedFinding } from '../finding.ts';
 import { PRIORITY } from '../strategies/strategy.ts';
 import type { TaskOutcome } from '../tasks.ts';

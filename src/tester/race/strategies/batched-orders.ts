@@ -1,6 +1,6 @@
 /** The serial orders in which two requests both come before their jobs: "A, B, job" beside "A, job, B, job". */
 
-import { inTurn, type RaceSchedule, withSteps } from '../../../scenario/race-schedule.ts';
+import { inTurn, type RaceSchedule, withSteps } from '../../plan/race-schedule.ts';
 import { overlap } from '../../services/traffic/exchange.ts';
 import type { Observation, Statement } from '../check/observation.ts';
 import { isEffective, listJobs } from '../jobs.ts';

@@ -6,7 +6,7 @@ import {
   type RaceSchedule,
   type RaceStep,
   withSteps,
-} from '../../../scenario/race-schedule.ts';
+} from '../../plan/race-schedule.ts';
 import { actsOn } from '../../services/traffic/units.ts';
 import { countSuccesses, type Observation, reportsError } from '../check/observation.ts';
 import { RESPONSE_TIMEOUT_MS } from '../play/flow-run.ts';

@@ -1,6 +1,6 @@
 /** A cache in a process's memory cannot be read. So a request that fills one is raced with a write, and then sent again. */
 
-import { inTurn, type RaceSchedule, type RaceStep, withSteps } from '../../../scenario/race-schedule.ts';
+import { inTurn, type RaceSchedule, type RaceStep, withSteps } from '../../plan/race-schedule.ts';
 import { mayConflict } from '../check/observation.ts';
 import { isFairOverlap } from './fair-steps.ts';
 import { getHoldMs, holdBeside } from './hold.ts';

@@ -1,6 +1,6 @@
 /** A write that sends back what a GET has returned is one action with that GET. Another write comes between the two. */
 
-import { inTurn } from '../../../scenario/race-schedule.ts';
+import { inTurn } from '../../plan/race-schedule.ts';
 import { listVersions } from '../check/edits.ts';
 import { shareRow } from '../rows.ts';
 import { isInTurn } from './fair-steps.ts';

@@ -1,5 +1,5 @@
 /** Tests of steps, from which each strategy says what a correct application must pass. */
-import type { RaceSchedule, RaceStep } from '../../../scenario/race-schedule.ts';
+import type { RaceSchedule, RaceStep } from '../../plan/race-schedule.ts';
 import { RESPONSE_TIMEOUT_MS } from '../play/flow-run.ts';
 
 const VERBS = [

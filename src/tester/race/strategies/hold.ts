@@ -1,6 +1,6 @@
 /** The steps in which the first actor is held while the second runs. */
 
-import type { RaceStep } from '../../../scenario/race-schedule.ts';
+import type { RaceStep } from '../../plan/race-schedule.ts';
 import type { Observation } from '../check/observation.ts';
 
 /** The second actor gets its usual time and this much more. A longer hold could outlast a lock. */

@@ -1,6 +1,6 @@
 /** Kills a worker between the writes of a job, which must then be done once, however late. */
 
-import { type RaceSchedule, withSteps } from '../../../scenario/race-schedule.ts';
+import { type RaceSchedule, withSteps } from '../../plan/race-schedule.ts';
 import { isOnFile } from '../../services/traffic/files.ts';
 import { type Row, subtract } from '../../services/traffic/stored-data.ts';
 import { listLastingRows } from '../check/observation.ts';

@@ -1,6 +1,6 @@
 /** Runs a job on several hosts at once. The outcome must be that of one host alone. */
 
-import { type RaceSchedule, withSteps } from '../../../scenario/race-schedule.ts';
+import { type RaceSchedule, withSteps } from '../../plan/race-schedule.ts';
 import { isOnFile } from '../../services/traffic/files.ts';
 import { listClaimColumns } from '../jobs.ts';
 import { hasShortWaits, hasVerbs } from './fair-steps.ts';

@@ -1,6 +1,6 @@
 /** Holds a job while a request runs. The outcome must be that of one after the other. */
 
-import { type RaceSchedule, type RaceStep, withSteps } from '../../../scenario/race-schedule.ts';
+import { type RaceSchedule, type RaceStep, withSteps } from '../../plan/race-schedule.ts';
 import { actsOn } from '../../services/traffic/units.ts';
 import { mayConflict } from '../check/observation.ts';
 import { listAssigned, listClaimColumns } from '../jobs.ts';

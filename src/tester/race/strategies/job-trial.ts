@@ -7,7 +7,7 @@ import {
   type RaceSchedule,
   type RaceStep,
   withSteps,
-} from '../../../scenario/race-schedule.ts';
+} from '../../plan/race-schedule.ts';
 import type { Observation, Statement } from '../check/observation.ts';
 import { isEffective, type Job, listJobs, watchJobs } from '../jobs.ts';
 import type { KnownRequest } from '../operations.ts';

@@ -1,6 +1,6 @@
 /** Repeats a request that leaves a transaction open. That is wrong if it keeps locks, or if they become more. */
 
-import { inTurn } from '../../../scenario/race-schedule.ts';
+import { inTurn } from '../../plan/race-schedule.ts';
 import { isInTurn } from './fair-steps.ts';
 import { PRIORITY, type Strategy, waitLong } from './strategy.ts';
 

@@ -1,6 +1,6 @@
 /** The owner says that some operations may arrive in either order, as the events of a webhook do. */
 
-import { inTurn } from '../../../scenario/race-schedule.ts';
+import { inTurn } from '../../plan/race-schedule.ts';
 import { isRefused } from '../check/observation.ts';
 import { isNamed } from '../operations.ts';
 import { shareRow } from '../rows.ts';

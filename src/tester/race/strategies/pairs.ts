@@ -1,7 +1,7 @@
 /** Runs two requests at once: the first is held after a statement while the second runs, or both go in step. */
 
 import { formatCount } from '../../../base/lib/words.ts';
-import { inTurn, type RaceCast, type RaceSchedule, type RaceStep } from '../../../scenario/race-schedule.ts';
+import { inTurn, type RaceCast, type RaceSchedule, type RaceStep } from '../../plan/race-schedule.ts';
 import { isAcceptedChange } from '../../services/explain/traffic/effects.ts';
 import { isOnFile } from '../../services/traffic/files.ts';
 import { getUnit } from '../../services/traffic/units.ts';

@@ -1,6 +1,6 @@
 /** A request with an Idempotency-Key, or a delivery, must take effect once. The application cannot tell that a response was lost. */
 
-import { inTurn, type RaceSchedule, withSteps } from '../../../scenario/race-schedule.ts';
+import { inTurn, type RaceSchedule, withSteps } from '../../plan/race-schedule.ts';
 import { subtract } from '../../services/traffic/stored-data.ts';
 import { listLastingRows, type Observation } from '../check/observation.ts';
 import { isNamed } from '../operations.ts';

@@ -1,7 +1,7 @@
 /** What a strategy is. `all-strategies.ts` lists them. */
 
-import type { RaceCast, RaceSchedule } from '../../../scenario/race-schedule.ts';
-import type { RaceSettings } from '../../../scenario/services.ts';
+import type { RaceCast, RaceSchedule } from '../../plan/race-schedule.ts';
+import type { RaceSettings } from '../../plan/services.ts';
 import type { Observation } from '../check/observation.ts';
 import type { Question, Reference } from '../check/question.ts';
 import type { RaceFinding } from '../finding.ts';

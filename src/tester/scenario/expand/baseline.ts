@@ -1,8 +1,8 @@
-import type { Baseline } from '../../../scenario/baseline.ts';
 import { HEAL_ACT_NUMBER } from '../../../scenario/expand/acts.ts';
 import type { ScenarioFile } from '../../../scenario/file/scenario-fields.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { needsFailover } from '../../nemesis/plan/cluster.ts';
+import type { Baseline } from '../../plan/baseline.ts';
 
 /** An operation may take so many times as long as in the baseline. */
 const TIMEOUT_FACTOR = 3;

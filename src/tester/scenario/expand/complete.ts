@@ -1,15 +1,15 @@
 /** Adds what the tester's fields say to the workload and the scenario that `scenario` has planned. */
 
-import type { Baseline } from '../../../scenario/baseline.ts';
 import { planScenario } from '../../../scenario/build.ts';
 import { RECOVERY_CHECKERS, UNCHECKED } from '../../../scenario/expectation.ts';
 import { SwarmRandom } from '../../../scenario/faults/draw/swarm-random.ts';
 import type { ScenarioFile } from '../../../scenario/file/scenario-fields.ts';
-import { describeFailover } from '../../../scenario/rounds/failover.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
-import { splitRaceField } from '../../../scenario/services.ts';
 import { randomizeSwarm } from '../../../scenario/swarm.ts';
 import { isAtomicKind, ONCE_SHARE, type WorkloadPlan } from '../../../sim/workloads/workload-plan.ts';
+import type { Baseline } from '../../plan/baseline.ts';
+import { describeFailover } from '../../plan/rounds/failover.ts';
+import { splitRaceField } from '../../plan/services.ts';
 import { listSettingRemarks } from '../setting-remarks.ts';
 import { drawServiceFaults } from '../swarm/service-swarm.ts';
 import { lengthenTimeout, withBaseline } from './baseline.ts';

@@ -1,10 +1,10 @@
 /** Expands a scenario file's `services` and `clients` into hosts. */
 import { mapTexts } from '../../../base/lib/json.ts';
 import type { ScenarioFile } from '../../../scenario/file/scenario-fields.ts';
-import { fillIndex } from '../../../scenario/placeholder-syntax.ts';
 import { SERVER_PORTS, type StartupPlan } from '../../../scenario/processes.ts';
 import type { HostPlan } from '../../../scenario/scenario.ts';
-import { isDatabase, isStandIn, type ProcessPlan } from '../../../scenario/services.ts';
+import { fillIndex } from '../../plan/placeholder-syntax.ts';
+import { isDatabase, isStandIn, type ProcessPlan } from '../../plan/services.ts';
 import { CLIENT_START_TICK, type ServicesFile } from '../file/service-fields.ts';
 import { countWorkloadHosts, planWorkloadHost } from './workload-hosts.ts';
 

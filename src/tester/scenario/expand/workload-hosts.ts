@@ -1,6 +1,6 @@
 /** Where a workload on services runs, and where it goes. */
 
-import type { WorkloadHostPlan } from '../../../scenario/services.ts';
+import type { WorkloadHostPlan } from '../../plan/services.ts';
 import { nameWorkload, type ServicesFile, type WorkloadFields } from '../file/service-fields.ts';
 
 export function countWorkloadHosts({ services, workload }: ServicesFile): number {

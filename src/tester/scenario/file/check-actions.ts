@@ -1,11 +1,11 @@
 /** Checks the actions and the states of services against the rest of a scenario file. */
 
 import { joinWithOr } from '../../../base/lib/words.ts';
-import { isSerialAction, JOIN, listActions, listCommands } from '../../../scenario/actions.ts';
 import type { Refusal } from '../../../scenario/check/fault-refusals.ts';
 import type { ReportError } from '../../../scenario/fields/with-check.ts';
 import type { ScenarioFile } from '../../../scenario/file/scenario-fields.ts';
-import type { ActionPlan } from '../../../scenario/services.ts';
+import { isSerialAction, JOIN, listActions, listCommands } from '../../plan/actions.ts';
+import type { ActionPlan } from '../../plan/services.ts';
 import { testsCluster } from '../expand/baseline.ts';
 import { planServices } from '../expand/services.ts';
 

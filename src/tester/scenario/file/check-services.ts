@@ -6,7 +6,7 @@ import type { Path } from '../../../scenario/fields/positions.ts';
 import type { ReportError } from '../../../scenario/fields/with-check.ts';
 import type { ScenarioFile } from '../../../scenario/file/scenario-fields.ts';
 import { nameServiceHosts } from '../../../scenario/processes.ts';
-import { listAwaited, type ProcessPlan } from '../../../scenario/services.ts';
+import { listAwaited, type ProcessPlan } from '../../plan/services.ts';
 import { hasStartup, planServices } from '../expand/services.ts';
 import { listTargets, speaksHttp } from '../expand/workload-hosts.ts';
 import { checkRoutes } from './route-fields.ts';

@@ -9,8 +9,8 @@ import {
   scalar,
 } from '../../../scenario/fields/schema-builders.ts';
 import { type ReportError, withCheck } from '../../../scenario/fields/with-check.ts';
-import type { HttpRoute } from '../../../scenario/http-api.ts';
-import type { Routes } from '../../../scenario/store-api.ts';
+import type { HttpRoute } from '../../plan/http-api.ts';
+import type { Routes } from '../../plan/store-api.ts';
 import {
   checkRequestPlaceholders,
   headerFields,

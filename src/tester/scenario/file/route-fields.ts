@@ -18,12 +18,12 @@ import {
 } from '../../../scenario/fields/schema-builders.ts';
 import type { ReportError } from '../../../scenario/fields/with-check.ts';
 import { withCheck } from '../../../scenario/fields/with-check.ts';
-import { removePlaceholders } from '../../../scenario/placeholders.ts';
-import type { Routes } from '../../../scenario/store-api.ts';
-import { canMissKey, GRPC_STATUSES, listApis, ROUTE_NAMES } from '../../../scenario/store-api.ts';
 import { KEY_WORKLOADS } from '../../../sim/workloads/single-keys.ts';
 import type { WorkloadKind } from '../../../sim/workloads/workload-plan.ts';
 import { isAtomicKind, listWrites } from '../../../sim/workloads/workload-plan.ts';
+import { removePlaceholders } from '../../plan/placeholders.ts';
+import type { Routes } from '../../plan/store-api.ts';
+import { canMissKey, GRPC_STATUSES, listApis, ROUTE_NAMES } from '../../plan/store-api.ts';
 
 export const ROUTE_HELP = {
   read: 'reads {key}',

@@ -13,10 +13,10 @@ import {
   required,
 } from '../../../scenario/fields/schema-builders.ts';
 import { envField, pathOrCommand, variableValue } from '../../../scenario/file/program-fields.ts';
-import type { HttpApi } from '../../../scenario/http-api.ts';
 import { nameServiceHosts, SERVER_PORTS } from '../../../scenario/processes.ts';
-import type { DatabaseName, ProcessPlan } from '../../../scenario/services.ts';
-import type { CommandApi, GrpcApi, TcpApi } from '../../../scenario/store-api.ts';
+import type { HttpApi } from '../../plan/http-api.ts';
+import type { DatabaseName, ProcessPlan } from '../../plan/services.ts';
+import type { CommandApi, GrpcApi, TcpApi } from '../../plan/store-api.ts';
 import { actionFields } from './action-fields.ts';
 import { httpField } from './http-fields.ts';
 import { commandField, grpcField, tcpField } from './transport-fields.ts';

@@ -13,8 +13,8 @@ import {
   scalar,
 } from '../../../scenario/fields/schema-builders.ts';
 import { withCheck } from '../../../scenario/fields/with-check.ts';
-import type { GrpcRoute, ResponseRules, Routes, TextRoute } from '../../../scenario/store-api.ts';
-import { GRPC_STATUSES } from '../../../scenario/store-api.ts';
+import type { GrpcRoute, ResponseRules, Routes, TextRoute } from '../../plan/store-api.ts';
+import { GRPC_STATUSES } from '../../plan/store-api.ts';
 import {
   alternatives,
   checkRequestPlaceholders,

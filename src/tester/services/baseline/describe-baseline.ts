@@ -1,11 +1,11 @@
 /** Puts what a baseline has learned into a few lines. */
 
 import { formatCount, joinWithAnd, joinWithOr } from '../../../base/lib/words.ts';
-import type { Baseline, LearnedResponses, Norm } from '../../../scenario/baseline.ts';
-import { MIN_FAILOVER_TICKS } from '../../../scenario/rounds/failover.ts';
-import type { StoreApi } from '../../../scenario/store-api.ts';
 import { shorten } from '../../../sim/trace/format/name.ts';
 import { isAtomicKind, suggestSample, type WorkloadPlan } from '../../../sim/workloads/workload-plan.ts';
+import type { Baseline, LearnedResponses, Norm } from '../../plan/baseline.ts';
+import { MIN_FAILOVER_TICKS } from '../../plan/rounds/failover.ts';
+import type { StoreApi } from '../../plan/store-api.ts';
 import { getLineTone, listLines, saysMissing } from '../responses/response-kind.ts';
 import type { Spread } from './cluster-watch.ts';
 

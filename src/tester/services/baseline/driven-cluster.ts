@@ -7,7 +7,6 @@ import { findCode } from '../../../runner/run/scenario-kind.ts';
 import { openSimulation } from '../../../runner/run/simulation.ts';
 import { createRecorder } from '../../../runner/run/trace.ts';
 import { runsApplication } from '../../../scenario/processes.ts';
-import { MAX_FAILOVER_TICKS } from '../../../scenario/rounds/failover.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { listTargetHosts } from '../../../scenario/scenario.ts';
 import type { ClusterClient } from '../../../sim/clients/cluster-client.ts';
@@ -20,6 +19,7 @@ import { getRequestInterval, MAX_OPERATIONS } from '../../../sim/workloads/workl
 import type { Simulation } from '../../../sim/world/simulation.ts';
 import { playUntilOverOrHung } from '../../../systems/protocol/time-limit.ts';
 import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
+import { MAX_FAILOVER_TICKS } from '../../plan/rounds/failover.ts';
 import type { ClusterWatch } from './cluster-watch.ts';
 
 const MAX_RUN_TICKS = 1_800_000;

@@ -5,13 +5,13 @@ import { catchError } from '../../../base/lib/attempt.ts';
 import { type Script, sleep } from '../../../base/lib/script.ts';
 import { TraceIndex } from '../../../check/trace/trace-index.ts';
 import { closeSimulation } from '../../../runner/run/simulation.ts';
-import type { CrashPoint } from '../../../scenario/rounds/scripts.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { readFaultChange } from '../../../sim/trace/fault-periods.ts';
 import { getHosting } from '../../../systems/protocol/time-limit.ts';
 import { CustomProtocolError } from '../../../systems/sandbox/custom-protocol-error.ts';
 import { TracerError } from '../../../systems/sandbox/tracer-error.ts';
 import { createCrashPoint, isTearable } from '../../nemesis/tried-points.ts';
+import type { CrashPoint } from '../../plan/rounds/scripts.ts';
 import { DrivenCluster } from './driven-cluster.ts';
 import { runLoad } from './take-census.ts';
 

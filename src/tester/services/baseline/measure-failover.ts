@@ -7,12 +7,12 @@ import { rotate } from '../../../base/lib/order.ts';
 import type { Script } from '../../../base/lib/script.ts';
 import { runScript, sleep } from '../../../base/lib/script.ts';
 import { countCoveringKeys } from '../../../runner/run/recovery/covering-writes.ts';
-import type { Baseline } from '../../../scenario/baseline.ts';
-import { MAX_FAILOVER_TICKS, MIN_FAILOVER_TICKS } from '../../../scenario/rounds/failover.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { listServerHosts, listTargetHosts } from '../../../scenario/scenario.ts';
 import { NETWORK_FAULTS } from '../../../sim/acts/link-fault.ts';
 import { SimulatedHostControls } from '../../../sim/world/host-controls.ts';
+import type { Baseline } from '../../plan/baseline.ts';
+import { MAX_FAILOVER_TICKS, MIN_FAILOVER_TICKS } from '../../plan/rounds/failover.ts';
 import type { DrivenCluster } from './driven-cluster.ts';
 
 const WRITE_INTERVAL_TICKS = 200;

@@ -1,7 +1,7 @@
 /** Finds out how a store that speaks lines wants its requests, and how its responses end. */
 
 import type { Script } from '../../../base/lib/script.ts';
-import type { Framing } from '../../../scenario/store-api.ts';
+import type { Framing } from '../../plan/store-api.ts';
 import type { StoreExchange } from '../responses/response-kind.ts';
 import { SERVER_ERROR } from '../responses/response-kind.ts';
 

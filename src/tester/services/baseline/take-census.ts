@@ -17,9 +17,9 @@ import {
 } from '../../../runner/run/recovery/covering-writes.ts';
 import { FinalReads } from '../../../runner/run/recovery/final-reads.ts';
 import { listIdleFunctions } from '../../../runner/run/recovery/judge-workload.ts';
-import type { Norm } from '../../../scenario/baseline.ts';
 import { hasAdapter } from '../../../scenario/scenario.ts';
 import { listWrites } from '../../../sim/workloads/workload-plan.ts';
+import type { Norm } from '../../plan/baseline.ts';
 import { findStoreApi } from '../../plan/scenario.ts';
 import { WorkloadRequests } from '../hosting/workload-requests.ts';
 import type { DrivenCluster } from './driven-cluster.ts';

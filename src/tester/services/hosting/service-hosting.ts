@@ -1,7 +1,5 @@
 import type { Tick } from '../../../base/lib/numbers.ts';
 import { Dice } from '../../../base/lib/random.ts';
-import { HostNames } from '../../../scenario/addresses.ts';
-import { fillPlaceholders } from '../../../scenario/placeholders.ts';
 import { runsApplication } from '../../../scenario/processes.ts';
 import { hasSharedSetUp, listPossibleTargets, type Scenario } from '../../../scenario/scenario.ts';
 import type { RequestQueue } from '../../../sim/clients/request-queue.ts';
@@ -13,6 +11,8 @@ import type { Hosting, ProcessControls } from '../../../sim/world/hosting.ts';
 import type { SimulationOptions } from '../../../sim/world/simulation-options.ts';
 import type { World } from '../../../sim/world/world.ts';
 import type { Progress, WatchedHosting } from '../../../systems/protocol/time-limit.ts';
+import { HostNames } from '../../plan/addresses.ts';
+import { fillPlaceholders } from '../../plan/placeholders.ts';
 import { DiskLog } from '../kernel/disk/disk-log.ts';
 import { Kernel, type SharedState } from '../kernel/kernel.ts';
 import type { SnapshotPoint } from '../kernel/program.ts';

@@ -1,6 +1,6 @@
 import type { Answer, ClientRequest } from '../../../scenario/protocol.ts';
 import type { LoadedCode } from '../../../scenario/protocol-program.ts';
-import type { ProcessPlan } from '../../../scenario/services.ts';
+import type { ProcessPlan } from '../../plan/services.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { KernelProcess } from '../kernel/process.ts';
 import type { RunningProgram } from '../kernel/program.ts';

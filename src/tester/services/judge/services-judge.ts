@@ -8,20 +8,20 @@ import type { TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { Judgement } from '../../../check/trace/witness.ts';
 import { undecided } from '../../../check/verdict.ts';
 import type { Checker, JudgedRow, SystemJudge } from '../../../runner/run/judge.ts';
-import { listClientHosts } from '../../../runner/run/judge-clients.ts';
-import { listCaveats, type Warning } from '../../../runner/run/list-caveats.ts';
 import { listExpectations } from '../../../runner/run/list-expectations.ts';
-import { countAction, judgeFutileActions } from '../../../runner/run/recovery/count-actions.ts';
 import { judgePanics } from '../../../runner/run/recovery/judge-panics.ts';
 import { byFinalReads, listAccesses } from '../../../runner/run/recovery/judge-recovery.ts';
-import { addStates } from '../../../runner/run/recovery/judge-states.ts';
 import { judgeLoad } from '../../../runner/run/recovery/judge-workload.ts';
 import { isSkippedSetUp, listSkippedSetUps } from '../../../runner/run/skipped-set-ups.ts';
-import { listBaselineRemarks } from '../../../scenario/baseline.ts';
 import type { CheckerName } from '../../../scenario/expectation.ts';
 import { isUnchecked } from '../../../scenario/promises.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
+import { listBaselineRemarks } from '../../plan/baseline.ts';
+import { countAction, judgeFutileActions } from './count-actions.ts';
+import { listClientHosts } from './judge-clients.ts';
+import { addStates } from './judge-states.ts';
+import { listCaveats, type Warning } from './list-caveats.ts';
 
 /** These mean something even if the workload cannot read what it writes. */
 const CHECKERS_WITHOUT_VALUES: readonly CheckerName[] = ['workload', 'no-panic', 'fully-simulated', 'always'];

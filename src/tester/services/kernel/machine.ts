@@ -1,7 +1,7 @@
 import type { Dice } from '../../../base/lib/random.ts';
-import type { HostNames } from '../../../scenario/addresses.ts';
 import type { NetworkOptions } from '../../../scenario/scenario.ts';
 import type { SocketObserver } from '../../../sim/trace/socket-event.ts';
+import type { HostNames } from '../../plan/addresses.ts';
 import type { Monitor } from './monitor.ts';
 import type { ReadGates } from './read-gates.ts';
 import type { Packet } from './segment.ts';

@@ -1,7 +1,7 @@
 import { must } from '../../../base/lib/assert.ts';
 import { Queue } from '../../../base/lib/queue.ts';
-import { LOOPBACK_ADDRESS } from '../../../scenario/addresses.ts';
 import type { ConnectionEvent } from '../../../sim/trace/socket-event.ts';
+import { LOOPBACK_ADDRESS } from '../../plan/addresses.ts';
 import type { Connection, ConnectionError, KeepAlive } from './connection.ts';
 import type { Machine } from './machine.ts';
 import type { SocketWatcher } from './monitor.ts';

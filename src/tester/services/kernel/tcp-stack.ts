@@ -1,6 +1,6 @@
 import { must } from '../../../base/lib/assert.ts';
 import { Queue } from '../../../base/lib/queue.ts';
-import { isLoopback, isWildcard } from '../../../scenario/addresses.ts';
+import { isLoopback, isWildcard } from '../../plan/addresses.ts';
 import { Connection, type ConnectionIdentity } from './connection.ts';
 import type { EphemeralPorts, Machine } from './machine.ts';
 import type { KernelProcess } from './process.ts';

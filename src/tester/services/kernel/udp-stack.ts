@@ -1,4 +1,4 @@
-import { LOOPBACK_ADDRESS } from '../../../scenario/addresses.ts';
+import { LOOPBACK_ADDRESS } from '../../plan/addresses.ts';
 import type { EphemeralPorts, Machine } from './machine.ts';
 import { FIRST_EPHEMERAL_PORT } from './machine.ts';
 import type { KernelProcess } from './process.ts';

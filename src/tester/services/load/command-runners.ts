@@ -1,7 +1,7 @@
 import { assert } from '../../../base/lib/assert.ts';
 import { badInput } from '../../../base/os/user-error.ts';
-import type { ProcessPlan } from '../../../scenario/services.ts';
 import { ProgramError } from '../../../systems/process/program-error.ts';
+import type { ProcessPlan } from '../../plan/services.ts';
 import { getDefaultLimits } from '../native/program-plan.ts';
 import { ServerRunner } from '../native/server-runner.ts';
 

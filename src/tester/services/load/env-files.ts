@@ -7,8 +7,8 @@ import { formatCount } from '../../../base/lib/words.ts';
 import { decodeText, NOT_TEXT } from '../../../base/os/decode-text.ts';
 import { readStart } from '../../../base/os/read-in-chunks.ts';
 import { badInput, withinLimits } from '../../../base/os/user-error.ts';
-import type { CommandPlan, ProcessPlan, WorkloadHostPlan } from '../../../scenario/services.ts';
 import { quoteWord, splitCommand } from '../../../systems/process/command-words.ts';
+import type { CommandPlan, ProcessPlan, WorkloadHostPlan } from '../../plan/services.ts';
 import { listSkippedLines, parseComposeEnv, parseNodeEnv } from './env-file.ts';
 
 /** `${envFile.NAME}` lets a scenario use a secret without holding it. `${envFile.NAME:key}` is a parameter of a URL. */

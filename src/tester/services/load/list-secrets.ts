@@ -3,7 +3,7 @@
 import { unescape as decodePercents } from 'node:querystring';
 import { tryParseJson } from '../../../base/lib/json.ts';
 import { MIN_SECRET_LENGTH, UNPRONOUNCEABLE, URL_PASSWORD } from '../../../base/os/masker.ts';
-import type { ProcessPlan } from '../../../scenario/services.ts';
+import type { ProcessPlan } from '../../plan/services.ts';
 import { hideSecret, PASSWORD, SECRET_NAME } from './hide-secret.ts';
 
 /** Such a variable is a secret even if the scenario itself holds its value. */

@@ -1,6 +1,6 @@
 import { posix, resolve } from 'node:path';
 import { readText } from '../../../base/os/read-text.ts';
-import type { ProcessPlan } from '../../../scenario/services.ts';
+import type { ProcessPlan } from '../../plan/services.ts';
 
 /**
  * Returns the plan with those of its `mounts` that are copies among its files. Secrets are in memory, and so are

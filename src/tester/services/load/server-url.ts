@@ -1,5 +1,5 @@
 /** The URLs of databases. Formatting one gives the text that was parsed, so a part can be edited in place. */
-import type { ServerName } from '../../../scenario/services.ts';
+import type { ServerName } from '../../plan/services.ts';
 
 /** The parts of a URL as they are written. A missing one is empty. */
 export interface ServerUrl

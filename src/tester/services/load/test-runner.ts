@@ -1,6 +1,6 @@
 import { lstatSync } from 'node:fs';
 import { resolve } from 'node:path';
-import type { CommandPlan } from '../../../scenario/services.ts';
+import type { CommandPlan } from '../../plan/services.ts';
 import { NODE_TEST_HOOK } from '../native/runtime-hooks.ts';
 
 /** Returns the plan of a client that runs the application in its own process. */

@@ -1,5 +1,5 @@
 import { constants } from 'node:os';
-import { LOOPBACK_ADDRESS } from '../../../scenario/addresses.ts';
+import { LOOPBACK_ADDRESS } from '../../plan/addresses.ts';
 import type { ProgramInput, ProgramOutput } from './server-program.ts';
 
 const FIRST_CLIENT_PORT = 32_768;

@@ -4,8 +4,8 @@
  */
 import { existsSync, lstatSync, mkdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import type { CommandPlan } from '../../../scenario/services.ts';
 import { ProgramError } from '../../../systems/process/program-error.ts';
+import type { CommandPlan } from '../../plan/services.ts';
 import { type HostFolder, removeTree } from './host-folder.ts';
 import { isWithin, type Project, toViewPath } from './project.ts';
 

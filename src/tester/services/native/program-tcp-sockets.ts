@@ -1,5 +1,5 @@
 import { constants } from 'node:os';
-import { LOOPBACK_ADDRESS } from '../../../scenario/addresses.ts';
+import { LOOPBACK_ADDRESS } from '../../plan/addresses.ts';
 import { CONNECT_TIMEOUT_MS } from '../kernel/connection.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { KernelProcess } from '../kernel/process.ts';

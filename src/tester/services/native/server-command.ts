@@ -1,7 +1,7 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
-import type { CommandPlan } from '../../../scenario/services.ts';
 import { checkLineEnds, findProgram } from '../../../systems/process/find-program.ts';
+import type { CommandPlan } from '../../plan/services.ts';
 import { startCoverage } from './code-coverage/traced-coverage.ts';
 import type { HostFolder } from './host-folder.ts';
 import { listLinkedPackages } from './linked-packages.ts';

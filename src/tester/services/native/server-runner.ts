@@ -1,12 +1,12 @@
 import { devNull } from 'node:os';
 import { isAbsolute, relative, resolve } from 'node:path';
 import { catchError } from '../../../base/lib/attempt.ts';
-import { listCommands } from '../../../scenario/actions.ts';
-import type { CommandPlan } from '../../../scenario/services.ts';
-import { adviseOnShell } from '../../../scenario/shell-syntax.ts';
 import { splitCommand } from '../../../systems/process/command-words.ts';
 import { ProgramError } from '../../../systems/process/program-error.ts';
 import { areSnapshotsEnabled } from '../../../systems/process/snapshot-switch.ts';
+import { listCommands } from '../../plan/actions.ts';
+import type { CommandPlan } from '../../plan/services.ts';
+import { adviseOnShell } from '../../plan/shell-syntax.ts';
 import { lookUpTracer } from './find-tracer.ts';
 import type { HostFolder } from './host-folder.ts';
 import { addMountPoints, listMountPoints, type MountPoint } from './mount-points.ts';

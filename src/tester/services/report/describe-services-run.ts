@@ -9,9 +9,9 @@ import { listFaultActs } from '../../../runner/report/recording/change-scenario.
 import { labelVerdict } from '../../../runner/report/terminal/verdict-label.ts';
 import { withoutIdleRows } from '../../../runner/run/idle-rows.ts';
 import { getScenarioVerdict } from '../../../runner/run/verdict.ts';
-import { listBaselineRemarks } from '../../../scenario/baseline.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import type { Act } from '../../../sim/acts/act.ts';
+import { listBaselineRemarks } from '../../plan/baseline.ts';
 import type { Observation } from '../explain/observe-run.ts';
 import { isClusterRun, observeRun } from '../explain/observe-run.ts';
 import type { ServicesStory } from '../explain/tell-services.ts';

@@ -2,7 +2,7 @@
 
 import { missing } from '../../../base/lib/assert.ts';
 import type { Answer, ClientRequest } from '../../../scenario/protocol.ts';
-import type { ResponseRules } from '../../../scenario/store-api.ts';
+import type { ResponseRules } from '../../plan/store-api.ts';
 import { seemsResult } from './likely-reading.ts';
 import type { ResponseKnowledge } from './response-case.ts';
 import { createResponseCase } from './response-case.ts';

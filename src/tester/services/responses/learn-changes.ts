@@ -1,9 +1,9 @@
 /** Learns the responses to the operations that change a key under a condition, or delete it. */
 
 import { must } from '../../../base/lib/assert.ts';
-import type { LearnedResponses } from '../../../scenario/baseline.ts';
 import type { ClientRequest } from '../../../scenario/protocol.ts';
-import type { Routes } from '../../../scenario/store-api.ts';
+import type { LearnedResponses } from '../../plan/baseline.ts';
+import type { Routes } from '../../plan/store-api.ts';
 import { learnDetails, letVary } from './details.ts';
 import { mayMeanMissing } from './learn.ts';
 import type { StoreExchange, StoreResponse } from './response-kind.ts';

@@ -1,9 +1,9 @@
 /** Derives the meaning of a store's responses from keys whose whole story is known. Nothing is learned as a certain failure. */
 
 import { must } from '../../../base/lib/assert.ts';
-import type { LearnedDetails, LearnedResponses } from '../../../scenario/baseline.ts';
 import type { ClientRequest } from '../../../scenario/protocol.ts';
-import type { Routes } from '../../../scenario/store-api.ts';
+import type { LearnedDetails, LearnedResponses } from '../../plan/baseline.ts';
+import type { Routes } from '../../plan/store-api.ts';
 import { hasErrorCode, learnDetails, learnSigns, listDetails } from './details.ts';
 import type { StoreExchange, StoreResponse } from './response-kind.ts';
 import {

@@ -2,11 +2,11 @@
 
 import type { Json } from '../../../base/lib/json.ts';
 import { tryParseJson } from '../../../base/lib/json.ts';
-import type { LearnedResponses } from '../../../scenario/baseline.ts';
-import { NOTHING_LEARNED } from '../../../scenario/baseline.ts';
 import type { ClientRequest } from '../../../scenario/protocol.ts';
-import type { ResponsePattern, ResponseRules, Routes, StatedResponse } from '../../../scenario/store-api.ts';
-import { nameRoute } from '../../../scenario/store-api.ts';
+import type { LearnedResponses } from '../../plan/baseline.ts';
+import { NOTHING_LEARNED } from '../../plan/baseline.ts';
+import type { ResponsePattern, ResponseRules, Routes, StatedResponse } from '../../plan/store-api.ts';
+import { nameRoute } from '../../plan/store-api.ts';
 import type { Change } from './details.ts';
 import { listChanges, mayDenyValue } from './details.ts';
 import type { StoreResponse } from './response-kind.ts';

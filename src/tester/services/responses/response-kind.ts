@@ -8,9 +8,9 @@ import type { Json } from '../../../base/lib/json.ts';
 import { tryParseJson } from '../../../base/lib/json.ts';
 import { writtenValue } from '../../../base/model/operation.ts';
 import type { Answer, ClientRequest } from '../../../scenario/protocol.ts';
-import type { Framing } from '../../../scenario/store-api.ts';
 import { RANDOM_VALUE_LENGTH } from '../../../sim/clients/draw-operation.ts';
 import type { Guess } from '../../../sim/trace/event.ts';
+import type { Framing } from '../../plan/store-api.ts';
 
 export interface StoreResponse {
   /** That of HTTP. Other transports give `SUCCESS`, `NOT_FOUND` or `SERVER_ERROR`. */

@@ -2,8 +2,8 @@
 
 import { writtenValue } from '../../../base/model/operation.ts';
 import type { Answer } from '../../../scenario/protocol.ts';
-import type { ResponsePattern } from '../../../scenario/store-api.ts';
-import { canMissKey } from '../../../scenario/store-api.ts';
+import type { ResponsePattern } from '../../plan/store-api.ts';
+import { canMissKey } from '../../plan/store-api.ts';
 import { formatDetail, hasErrorCode } from './details.ts';
 import { guessResult, MISSING } from './likely-reading.ts';
 import type { ResponseCase } from './response-case.ts';

@@ -3,9 +3,9 @@
  * client prints its progress and its retries among the results. So only what is known to be a result counts as one.
  */
 
-import type { LearnedResponses } from '../../../scenario/baseline.ts';
 import type { ClientRequest } from '../../../scenario/protocol.ts';
 import { RANDOM_VALUE_LENGTH } from '../../../sim/clients/draw-operation.ts';
+import type { LearnedResponses } from '../../plan/baseline.ts';
 import type { StoreResponse } from './response-kind.ts';
 import { getLineTone, hasKind, listKindLines, listLines, maskLine, saysMissing } from './response-kind.ts';
 import { compileTemplate, readValueAt } from './templates.ts';

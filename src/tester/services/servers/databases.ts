@@ -1,11 +1,6 @@
 /** The entry of this folder: replaces the installed servers of `use` among the services of a scenario by commands. */
 import { badInput, UserError } from '../../../base/os/user-error.ts';
-import {
-  type DatabasePlan,
-  isDatabase,
-  type ProcessPlan,
-  type RedisPlan,
-} from '../../../scenario/services.ts';
+import { type DatabasePlan, isDatabase, type ProcessPlan, type RedisPlan } from '../../plan/services.ts';
 import { lookUpTracer } from '../native/find-tracer.ts';
 import { type InitFile, readInitFiles } from './init-files.ts';
 import { planDatabase } from './plan.ts';

@@ -1,5 +1,5 @@
 import { dirname } from 'node:path';
-import type { ProcessPlan } from '../../../scenario/services.ts';
+import type { ProcessPlan } from '../../plan/services.ts';
 import { findInstalled, type Recipe, type RecipeSettings } from './recipe.ts';
 
 const READY_OUTPUT = 'database system is ready to accept';

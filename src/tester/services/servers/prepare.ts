@@ -7,10 +7,10 @@ import { mkdirSync, readFileSync, realpathSync, renameSync, statSync, writeFileS
 import { dirname, join } from 'node:path';
 import { version } from '../../../base/os/home.ts';
 import { badInput } from '../../../base/os/user-error.ts';
-import type { CommandPlan } from '../../../scenario/services.ts';
 import { splitCommand } from '../../../systems/process/command-words.ts';
 import { getLauncher } from '../../../systems/process/launcher.ts';
 import { PrepareError, ProgramError } from '../../../systems/process/program-error.ts';
+import type { CommandPlan } from '../../plan/services.ts';
 import { removeTree } from '../native/host-folder.ts';
 import { PreparedFolder } from '../native/prepared-folder.ts';
 import { PROJECT_MOUNT, ROOT_MARK } from '../native/project.ts';

@@ -1,8 +1,8 @@
 /** What the files of the single database servers have in common. */
 import { existsSync, realpathSync } from 'node:fs';
 import { badInput } from '../../../base/os/user-error.ts';
-import type { DatabasePlan } from '../../../scenario/services.ts';
 import { tryFindProgram } from '../../../systems/process/find-program.ts';
+import type { DatabasePlan } from '../../plan/services.ts';
 
 /** How to prepare and start one server. All paths are relative to the host's folder. */
 export interface Recipe {

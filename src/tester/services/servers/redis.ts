@@ -3,10 +3,10 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { badInput } from '../../../base/os/user-error.ts';
 import { SERVER_PORTS } from '../../../scenario/processes.ts';
-import type { CommandPlan, RedisPlan } from '../../../scenario/services.ts';
 import { quoteWord } from '../../../systems/process/command-words.ts';
 import { isExecutable, listSearchFolders } from '../../../systems/process/find-program.ts';
 import { getLauncher } from '../../../systems/process/launcher.ts';
+import type { CommandPlan, RedisPlan } from '../../plan/services.ts';
 import { ROOT_MARK } from '../native/project.ts';
 import { formatInstall } from './recipe.ts';
 

@@ -1,6 +1,6 @@
 import { LIMITS } from '../../../base/lib/limits.ts';
-import type { TextRoute } from '../../../scenario/store-api.ts';
 import { quoteWord, splitCommand } from '../../../systems/process/command-words.ts';
+import type { TextRoute } from '../../plan/store-api.ts';
 import type { KernelProcess } from '../kernel/process.ts';
 import type { CommandListener } from '../native/command-listener.ts';
 import { TOO_LONG } from '../node/http/store-routes.ts';

@@ -3,11 +3,11 @@
 import { isIP } from 'node:net';
 import { mapTexts } from '../../../base/lib/json.ts';
 import { removeTerminalCodes } from '../../../base/lib/terminal-codes.ts';
-import { LOOPBACK_ADDRESS } from '../../../scenario/addresses.ts';
-import { findRoute, type HttpRoute } from '../../../scenario/http-api.ts';
 import type { ClientRequest } from '../../../scenario/protocol.ts';
-import { nameRoute } from '../../../scenario/store-api.ts';
 import { shorten } from '../../../sim/trace/format/name.ts';
+import { LOOPBACK_ADDRESS } from '../../plan/addresses.ts';
+import { findRoute, type HttpRoute } from '../../plan/http-api.ts';
+import { nameRoute } from '../../plan/store-api.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { KernelProcess } from '../kernel/process.ts';
 import type { RequestContext, Transport } from '../kernel/program.ts';

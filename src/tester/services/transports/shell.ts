@@ -1,5 +1,5 @@
-import type { CommandApi, TextRoute } from '../../../scenario/store-api.ts';
 import { quoteWord } from '../../../systems/process/command-words.ts';
+import type { CommandApi, TextRoute } from '../../plan/store-api.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { KernelProcess } from '../kernel/process.ts';
 import type { CommandListener } from '../native/command-listener.ts';

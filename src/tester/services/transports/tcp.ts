@@ -1,6 +1,6 @@
-import type { Framing, TcpApi, TextRoute } from '../../../scenario/store-api.ts';
-import { ROUTE_NAMES } from '../../../scenario/store-api.ts';
 import { splitCommand } from '../../../systems/process/command-words.ts';
+import type { Framing, TcpApi, TextRoute } from '../../plan/store-api.ts';
+import { ROUTE_NAMES } from '../../plan/store-api.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { KernelProcess } from '../kernel/process.ts';
 import { TOO_LONG } from '../node/http/store-routes.ts';

@@ -1,10 +1,10 @@
 import { removeTerminalCodes } from '../../../base/lib/terminal-codes.ts';
-import type { HostNames } from '../../../scenario/addresses.ts';
-import { fillForTarget } from '../../../scenario/placeholders.ts';
 import type { ClientRequest } from '../../../scenario/protocol.ts';
-import type { Framing, ResponseRules, Routes, TextRoute } from '../../../scenario/store-api.ts';
-import { nameRoute } from '../../../scenario/store-api.ts';
 import { ResponseLimitError } from '../../../systems/sandbox/custom-protocol-error.ts';
+import type { HostNames } from '../../plan/addresses.ts';
+import { fillForTarget } from '../../plan/placeholders.ts';
+import type { Framing, ResponseRules, Routes, TextRoute } from '../../plan/store-api.ts';
+import { nameRoute } from '../../plan/store-api.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { RequestContext, Transport } from '../kernel/program.ts';
 import { replyOnce } from '../kernel/program.ts';

@@ -2,7 +2,7 @@ import { execSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test, { type ExecutionContext } from 'ava';
-import type { CommandPlan, ProcessPlan } from '../../../../src/scenario/services.ts';
+import type { CommandPlan, ProcessPlan } from '../../../../src/tester/plan/services.ts';
 import { withEnvFiles } from '../../../../src/tester/services/load/env-files.ts';
 import { temporaryFolder } from '../../../cli/application.ts';
 

@@ -1,8 +1,8 @@
 import type { NodeId, Tick, Timer } from '../../../../src/base/lib/numbers.ts';
 import { Dice, openStream } from '../../../../src/base/lib/random.ts';
-import { HostNames } from '../../../../src/scenario/addresses.ts';
 import type { NetworkOptions } from '../../../../src/scenario/scenario.ts';
 import type { AnyNote } from '../../../../src/sim/trace/kinds.ts';
+import { HostNames } from '../../../../src/tester/plan/addresses.ts';
 import {
   Kernel,
   type KernelOptions,

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { findRoute } from '../../../../src/scenario/http-api.ts';
+import { findRoute } from '../../../../src/tester/plan/http-api.ts';
 import { readResponse } from '../../../../src/tester/services/responses/interpret.ts';
 import { learnResponses } from '../../../../src/tester/services/responses/learn.ts';
 

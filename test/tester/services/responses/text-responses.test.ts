@@ -1,5 +1,5 @@
 import test from 'ava';
-import { NOTHING_LEARNED } from '../../../../src/scenario/baseline.ts';
+import { NOTHING_LEARNED } from '../../../../src/tester/plan/baseline.ts';
 import { readResponse } from '../../../../src/tester/services/responses/interpret.ts';
 import { getKind } from '../../../../src/tester/services/responses/response-kind.ts';
 

@@ -3,8 +3,8 @@
  * and read back (or the store refuses to overwrite), and if no node then contradicts it: a wrong description would report lost writes in every run.
  */
 
-import type { HttpApi, HttpRoute } from '../../../../scenario/http-api.ts';
 import type { Answer, ClientRequest } from '../../../../scenario/protocol.ts';
+import type { HttpApi, HttpRoute } from '../../../plan/http-api.ts';
 import { type HttpRequest, toStoreRequest } from '../../../services/node/http/store-routes.ts';
 import { readResponse } from '../../../services/responses/interpret.ts';
 import type { StoreResponse } from '../../../services/responses/response-kind.ts';

@@ -3,10 +3,10 @@
 import { must } from '../../../../base/lib/assert.ts';
 import { catchError } from '../../../../base/lib/attempt.ts';
 import { out } from '../../../../cli/output.ts';
-import type { HttpApi, HttpRoute } from '../../../../scenario/http-api.ts';
 import { CustomProtocolError } from '../../../../systems/sandbox/custom-protocol-error.ts';
 import type { EqualServices } from '../../../init/equal-services.ts';
 import { prepareTestcase } from '../../../load.ts';
+import type { HttpApi, HttpRoute } from '../../../plan/http-api.ts';
 import { ScenarioClients } from '../../flow/scenario-clients.ts';
 import type { ClientPorts } from '../ports.ts';
 import { findOwnedPort, readFields } from '../scenario-text.ts';

@@ -1,9 +1,9 @@
 /** Turns the draft of a cluster into the test of a replicated store. */
 
 import { Document, isCollection, isMap, isScalar, isSeq, parseDocument, type Scalar, visit } from 'yaml';
-import type { LearnedResponses } from '../../../../scenario/baseline.ts';
 import { suggestSample } from '../../../../sim/workloads/workload-plan.ts';
 import type { DraftedScenario, Guesses } from '../../../init/entry.ts';
+import type { LearnedResponses } from '../../../plan/baseline.ts';
 import type { ClientPorts } from '../ports.ts';
 import { addMissing, readFields } from '../scenario-text.ts';
 

@@ -1,6 +1,6 @@
 /** Derives guesses of a store's other requests from those that are known. Mostly they differ only in a verb. */
 
-import type { HttpApi, HttpRoute } from '../../../../scenario/http-api.ts';
+import type { HttpApi, HttpRoute } from '../../../plan/http-api.ts';
 import { EXAMPLES, type Requests, type Routes, type Transport } from './format-store.ts';
 import { listGuesses, READ_VERBS, type RouteGuess, WRITE_VERBS } from './usual-routes.ts';
 

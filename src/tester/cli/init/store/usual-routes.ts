@@ -1,6 +1,7 @@
 /** The requests by which key-value stores usually write and read, the likeliest first. */
-import type { HttpRoute } from '../../../../scenario/http-api.ts';
+
 import type { ShownRequests } from '../../../init/cluster/shown-requests.ts';
+import type { HttpRoute } from '../../../plan/http-api.ts';
 
 export interface RouteGuess {
   /** These differ only in their query and body, so a 404 for one holds for all. */

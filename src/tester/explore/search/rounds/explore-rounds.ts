@@ -2,10 +2,10 @@
 
 import { Dice, MAX_SEED, openStream } from '../../../../base/lib/random.ts';
 import { addCoverage, listIdleActions } from '../../../../runner/run/recovery/coverage.ts';
-import type { RoundLimits } from '../../../../scenario/rounds/limits.ts';
-import type { FaultEffect, Tactics } from '../../../../scenario/rounds/scripts.ts';
 import { EFFECTS } from '../../../nemesis/generators/rare-moments.ts';
 import type { Moment } from '../../../nemesis/moments.ts';
+import type { RoundLimits } from '../../../plan/rounds/limits.ts';
+import type { FaultEffect, Tactics } from '../../../plan/rounds/scripts.ts';
 import { type NearFinding, planNearTrial } from '../near.ts';
 import { type ExploreOptions, type FaultExploration, Search } from '../search.ts';
 import type { Trial } from '../trial.ts';

@@ -4,8 +4,6 @@ import { must } from '../../../../base/lib/assert.ts';
 import { sortActs } from '../../../../runner/shrink/act-groups.ts';
 import { HEAL_ACT_NUMBER } from '../../../../scenario/expand/acts.ts';
 import { FIRST_SWARM_ACT_NUMBER } from '../../../../scenario/faults/expansion/expansion.ts';
-import { RECOVERY_FAILOVERS } from '../../../../scenario/rounds/limits.ts';
-import type { Tactics } from '../../../../scenario/rounds/scripts.ts';
 import type { Scenario } from '../../../../scenario/scenario.ts';
 import type { Act } from '../../../../sim/acts/act.ts';
 import { extendLoad } from '../../../../sim/workloads/workload-plan.ts';
@@ -13,6 +11,8 @@ import { allowsProbes } from '../../../nemesis/client.ts';
 import { withScripts } from '../../../nemesis/interpreter.ts';
 import type { Moment } from '../../../nemesis/moments.ts';
 import type { RoundChoice } from '../../../nemesis/plan/expand.ts';
+import { RECOVERY_FAILOVERS } from '../../../plan/rounds/limits.ts';
+import type { Tactics } from '../../../plan/rounds/scripts.ts';
 
 export interface RoundsPlan {
   /** `plain` has the rounds that a sweep would run, and `repeated` looks for an earlier finding. */

@@ -4,9 +4,9 @@
  */
 
 import type { Scenario } from '../../../../scenario/scenario.ts';
-import type { ProcessPlan } from '../../../../scenario/services.ts';
 import type { CrashAtAct } from '../../../../sim/acts/act.ts';
 import { TEARABLE_WRITE } from '../../../../sim/trace/crash-form.ts';
+import type { ProcessPlan } from '../../../plan/services.ts';
 import type { FileStep, ProcessPoints } from '../../kernel/crash-points.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { KernelProcess } from '../../kernel/process.ts';

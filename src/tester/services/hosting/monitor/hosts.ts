@@ -1,9 +1,9 @@
-import type { HostNames } from '../../../../scenario/addresses.ts';
 import type { CommonNote } from '../../../../sim/trace/kinds.ts';
 import type { Recorder } from '../../../../sim/trace/recorder.ts';
 import { isRunning } from '../../../../sim/world/host.ts';
 import { SimulatedHostControls } from '../../../../sim/world/host-controls.ts';
 import type { World } from '../../../../sim/world/world.ts';
+import type { HostNames } from '../../../plan/addresses.ts';
 import type { KernelNode } from '../kernel-node.ts';
 
 /** What the parts of the monitor need of the run. */

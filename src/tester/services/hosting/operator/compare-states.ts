@@ -8,10 +8,10 @@ import type { Script } from '../../../../base/lib/script.ts';
 import { mapTogether, sleep } from '../../../../base/lib/script.ts';
 import type { Members } from '../../../../scenario/members.ts';
 import type { StateGoal } from '../../../../scenario/processes.ts';
-import type { ServiceHost } from '../../../../scenario/services.ts';
-import { groupStateHosts } from '../../../../scenario/state-groups.ts';
 import type { StateNote } from '../../../../sim/trace/kinds.ts';
 import { isRunning } from '../../../../sim/world/host.ts';
+import type { ServiceHost } from '../../../plan/services.ts';
+import { groupStateHosts } from '../../../plan/state-groups.ts';
 import { decodeUtf8 } from '../../traffic/values.ts';
 import { Procedure, type Workplace } from './procedure.ts';
 

@@ -2,8 +2,8 @@
 
 import { brotliDecompressSync, gunzipSync, inflateRawSync, inflateSync } from 'node:zlib';
 import { LIMITS } from '../../../../base/lib/limits.ts';
-import type { HttpRoute } from '../../../../scenario/http-api.ts';
 import type { Answer } from '../../../../scenario/protocol.ts';
+import type { HttpRoute } from '../../../plan/http-api.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { Encode, SentOperation } from '../../responses/templates.ts';
 import { escapeJson, fillTemplate } from '../../responses/templates.ts';

@@ -1,5 +1,5 @@
 import { isIP } from 'node:net';
-import { LOOPBACK_ADDRESS } from '../../../../scenario/addresses.ts';
+import { LOOPBACK_ADDRESS } from '../../../plan/addresses.ts';
 import type { ServiceProcess } from '../process/service-process.ts';
 import { createNodeError, createSystemError } from './system-error.ts';
 

@@ -1,4 +1,4 @@
-import type { ProcessPlan } from '../../../../scenario/services.ts';
+import type { ProcessPlan } from '../../../plan/services.ts';
 
 /** What V8 says of `new WebSocket(…)`. That global stays undefined, so that packages which check for it fall back. */
 const MISSING_WEBSOCKET = /\bWebSocket is not a constructor$/;

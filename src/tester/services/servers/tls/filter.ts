@@ -3,7 +3,7 @@
  * connection of a client that never asked for TLS.
  */
 
-import type { DatabaseName } from '../../../../scenario/services.ts';
+import type { DatabaseName } from '../../../plan/services.ts';
 import type { StreamFilter } from '../../kernel/stream-filter.ts';
 import { MysqlNegotiation, type Negotiation, NO_NEGOTIATION, POSTGRES_NEGOTIATION } from './negotiation.ts';
 import { HANDSHAKE_FAILURE, TlsSession } from './session.ts';

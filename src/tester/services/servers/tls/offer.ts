@@ -1,7 +1,7 @@
 /** Offers TLS for the databases and stand-ins of a scenario: to each connection that goes to one, and as trust to each command. */
 
-import { LOOPBACK_ADDRESS } from '../../../../scenario/addresses.ts';
-import { type DatabaseName, isDatabase, isStandIn, type ProcessPlan } from '../../../../scenario/services.ts';
+import { LOOPBACK_ADDRESS } from '../../../plan/addresses.ts';
+import { type DatabaseName, isDatabase, isStandIn, type ProcessPlan } from '../../../plan/services.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { StreamFilter } from '../../kernel/stream-filter.ts';
 import { formatAuthority, issueServerCertificate } from './certificates.ts';

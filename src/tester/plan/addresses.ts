@@ -1,6 +1,6 @@
 /** IP addresses and names on the simulated network. Hosts are identified by numbers from 1. */
 
-import { nameServiceHosts } from './processes.ts';
+import { nameServiceHosts } from '../../scenario/processes.ts';
 import type { ServiceHost } from './services.ts';
 
 export const LOOPBACK_ADDRESS = '127.0.0.1';

@@ -1,7 +1,7 @@
 /** What an operator does to the hosts of a service, such as a compaction, an upgrade or a change of members. */
 
-import { majorityOf } from '../base/lib/numbers.ts';
-import { isStandby } from './processes.ts';
+import { majorityOf } from '../../base/lib/numbers.ts';
+import { isStandby } from '../../scenario/processes.ts';
 import type { ActionPlan, ServiceHost } from './services.ts';
 
 /** The actions with these names change the members. */

@@ -1,9 +1,9 @@
 /** What a run without faults has shown of a cluster. All seeds share it, and `tester/services/baseline` measures it. */
 
-import type { ErrorCause } from '../base/lib/error-cause.ts';
-import type { Caveat } from '../base/model/caveat.ts';
-import type { RecoveryNorm } from '../base/model/host-counts.ts';
-import type { CheckerName } from './expectation.ts';
+import type { ErrorCause } from '../../base/lib/error-cause.ts';
+import type { Caveat } from '../../base/model/caveat.ts';
+import type { RecoveryNorm } from '../../base/model/host-counts.ts';
+import type { CheckerName } from '../../scenario/expectation.ts';
 import type { Failover } from './rounds/failover.ts';
 import type { Framing } from './store-api.ts';
 

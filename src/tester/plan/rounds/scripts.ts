@@ -1,7 +1,7 @@
 /** The faults of rounds, as plain data. `tester/nemesis` has the scripts that they name. */
 
-import type { CrashForm, PointCall } from '../../sim/trace/crash-form.ts';
-import type { SwarmKind } from '../faults/swarm-kinds.ts';
+import type { SwarmKind } from '../../../scenario/faults/swarm-kinds.ts';
+import type { CrashForm, PointCall } from '../../../sim/trace/crash-form.ts';
 
 export interface Scripts {
   readonly rounds: readonly Round[];

@@ -1,7 +1,7 @@
 /** The HTTP interface of a key-value store, as `workload.http` describes it. Texts may hold `{key}` and `{value}`. */
-import type { Json } from '../base/lib/json.ts';
+import type { Json } from '../../base/lib/json.ts';
+import type { ClientRequest } from '../../scenario/protocol.ts';
 import type { LearnedResponses } from './baseline.ts';
-import type { ClientRequest } from './protocol.ts';
 import type { ResponsePattern, ResponseRules, Routes } from './store-api.ts';
 import { nameRoute } from './store-api.ts';
 

@@ -1,7 +1,7 @@
 /** The plans of hosts that run services (ordinary servers), which each name their program. */
 
+import type { CommonProcess, SERVER_PORTS } from '../../scenario/processes.ts';
 import type { HttpApi } from './http-api.ts';
-import type { CommonProcess, SERVER_PORTS } from './processes.ts';
 import type { RaceSchedule } from './race-schedule.ts';
 import type { CommandApi, GrpcApi, TcpApi } from './store-api.ts';
 

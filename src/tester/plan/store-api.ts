@@ -1,7 +1,7 @@
 /** The requests of a key-value store, as a workload states them for any transport, and what their responses mean. */
 
-import type { Json } from '../base/lib/json.ts';
-import type { ClientRequest } from './protocol.ts';
+import type { Json } from '../../base/lib/json.ts';
+import type { ClientRequest } from '../../scenario/protocol.ts';
 
 /** A response matches if it meets all the conditions. A path into JSON has dots between its names. */
 export interface ResponsePattern {

@@ -1,4 +1,4 @@
-import { joinWithAnd } from '../base/lib/words.ts';
+import { joinWithAnd } from '../../base/lib/words.ts';
 import type { ServiceHost } from './services.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { dirname, relative, resolve, sep } from 'node:path';
-import type { Scenario } from '../../../scenario/scenario.ts';
-import { moveCommand } from '../../process/command-words.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { moveCommand } from '../../systems/process/command-words.ts';
 
 /**
  * Rewrites the relative paths in a scenario (its protocol, program or services), so that they still resolve

@@ -1,8 +1,8 @@
-import type { ClientHost } from '../../check/trace/clients.ts';
-import { nameServiceHosts } from '../../scenario/processes.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
-import { hostNumber } from '../../sim/world/node-ids.ts';
-import { findCode } from './scenario-kind.ts';
+import type { ClientHost } from '../../../check/trace/clients.ts';
+import { findCode } from '../../../runner/run/scenario-kind.ts';
+import { nameServiceHosts } from '../../../scenario/processes.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
+import { hostNumber } from '../../../sim/world/node-ids.ts';
 
 /** Lists the hosts that the checker `clients` judges. The status of a command is all that it reports. */
 export function listClientHosts(scenario: Scenario): readonly ClientHost[] {

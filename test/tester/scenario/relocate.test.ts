@@ -1,7 +1,7 @@
 import test from 'ava';
-import { buildScenario } from '../../../../src/scenario/build.ts';
-import { relocateScenarioPaths } from '../../../../src/systems/protocol/load/relocate.ts';
-import { parseScenario } from '../../../../src/tester/scenario/read.ts';
+import { relocateScenarioPaths } from '../../../src/runner/open/relocate.ts';
+import { buildScenario } from '../../../src/scenario/build.ts';
+import { parseScenario } from '../../../src/tester/scenario/read.ts';
 
 test('a scenario in another folder finds the files of its services, and keeps its servers', (t) => {
   const text = 'title: a\nservices:\n  shop: { file: shop.js }\n  redis: { use: redis }\nend: 9\n';

@@ -1,6 +1,6 @@
+import type { Range } from '../../../scenario/faults/draw/swarm-random.ts';
+import type { SwarmKind } from '../../../scenario/faults/swarm-kinds.ts';
 import type { NamedAction } from '../actions.ts';
-import type { Range } from '../faults/draw/swarm-random.ts';
-import type { SwarmKind } from '../faults/swarm-kinds.ts';
 import type { Scripts } from './scripts.ts';
 
 /** A host counts as recovered so many failover times after its fault has ended. */

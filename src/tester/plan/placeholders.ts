@@ -2,10 +2,10 @@
  * Fills in `${host}`, `${index}`, `${address}`, `${peers}` and `${others}`, which let the hosts of a cluster share one
  * command. `${address.db1}` and `${peers.db}` are about other services, and `${peers:{host}:2380}` has a template.
  */
-import { mapTexts, mapValues } from '../base/lib/json.ts';
+import { mapTexts, mapValues } from '../../base/lib/json.ts';
+import { isStandby } from '../../scenario/processes.ts';
 import { HostNames } from './addresses.ts';
 import { type Placeholder, replacePlaceholders } from './placeholder-syntax.ts';
-import { isStandby } from './processes.ts';
 import type { ServiceHost } from './services.ts';
 
 const VALUES = ['host', 'index', 'address'];
