@@ -31,7 +31,7 @@ const PANELS = {
 const LessonGuide = defineAsyncComponent(() => import('./lessons/lesson-guide.vue'));
 
 const simulator = new SimulatorThreads(
-  () => new Worker(new URL('./simulator/simulator.worker.ts', import.meta.url), { type: 'module' }),
+  () => new Worker(new URL('../entries/pages/simulator.worker.ts', import.meta.url), { type: 'module' }),
 );
 const player = new Player(simulator);
 provide(PLAYER, player);

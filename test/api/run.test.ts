@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { runInNewContext } from 'node:vm';
 import test from 'ava';
-import { run, type Scenario, simulate } from '../../src/api/index.ts';
+import { run, type Scenario, simulate } from '../../src/entries/library.ts';
 import type { Protocol } from '../../src/scenario/protocol.ts';
 import { temporaryFolder } from '../cli/application.ts';
 import { repositoryRoot } from '../tidy/repository.ts';

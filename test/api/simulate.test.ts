@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import test, { type ExecutionContext } from 'ava';
-import { always, eventually, run, SimulationError, simulate, sometimes } from '../../src/api/index.ts';
 import type { SimulatedWorld } from '../../src/api/simulated-world.ts';
+import { always, eventually, run, SimulationError, simulate, sometimes } from '../../src/entries/library.ts';
 import type { Protocol } from '../../src/scenario/protocol.ts';
 import { writeFiles } from '../systems/sandbox/globals/run-files.ts';
 import { hermit } from './hermits.ts';

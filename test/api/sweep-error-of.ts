@@ -1,4 +1,4 @@
-import { SweepError } from '../../src/api/index.ts';
+import { SweepError } from '../../src/entries/library.ts';
 
 /** What a sweep rejects with, where not every run passes. */
 export async function sweepErrorOf(swept: Promise<unknown>): Promise<SweepError> {

@@ -1,10 +1,10 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
-import { run, sweep } from '../../src/api/index.ts';
 import { openScenario } from '../../src/api/open.ts';
 import { createShrinkPolicy } from '../../src/api/sweep-failures.ts';
 import { must } from '../../src/base/lib/assert.ts';
+import { run, sweep } from '../../src/entries/library.ts';
 import { shrinkFailures } from '../../src/runner/search/sweep/shrink-failures.ts';
 import { TestcaseTally } from '../../src/runner/search/sweep/summary.ts';
 import { temporaryFolder } from '../cli/application.ts';

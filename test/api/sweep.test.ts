@@ -1,6 +1,6 @@
 import test from 'ava';
-import { run, sweep } from '../../src/api/index.ts';
 import { must } from '../../src/base/lib/assert.ts';
+import { run, sweep } from '../../src/entries/library.ts';
 import type { Protocol } from '../../src/scenario/protocol.ts';
 import { hermit, hermits } from './hermits.ts';
 import { sweepErrorOf } from './sweep-error-of.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { formatFragment } from '../../src/cli/play/link.ts';
 import { playScenario } from '../../src/runner/report/recording/played-run.ts';
-import { buildRequested } from '../../src/tester/build-requested.ts';
+import { buildRequested } from '../../src/runner/report/session/build-requested.ts';
 import { browserPath, launch } from '../browser/chromium.ts';
 import { MILLION_EVENTS } from '../browser/million-events.ts';
 import { serveSite } from '../browser/site-server.ts';

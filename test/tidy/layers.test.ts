@@ -100,8 +100,8 @@ const violations: readonly (readonly [file: string, text: string, fault: RegExp]
   ],
   ['src/store/node/node.ts', "import seedrandom from 'seedrandom';", /may not import seedrandom/],
   ['src/store/node/node.ts', "import { createHash } from 'node:crypto';", /may not import node:crypto/],
-  ['src/cli/main.ts', "import '../../test/tidy/folders.ts';", /leaves src/],
-  ['src/cli/main.ts', 'const a = await import(name);', /cli may not import \(computed\)/],
+  ['src/entries/command.ts', "import '../../test/tidy/folders.ts';", /leaves src/],
+  ['src/entries/command.ts', 'const a = await import(name);', /cli may not import \(computed\)/],
   ['src/shed/main.ts', '', /no known folder/],
 ];
 
@@ -125,7 +125,7 @@ test('permitted imports are accepted', (t) => {
       'src/cluster/server/grpc/peer.ts',
       "import grpc from '@grpc/grpc-js'; import { open } from 'node:fs/promises';",
     ],
-    ['src/cli/main.ts', "import { hideBin } from 'yargs/helpers';"],
+    ['src/entries/command.ts', "import { hideBin } from 'yargs/helpers';"],
   ] as const;
   for (const [file, text] of permitted) t.deepEqual(layerOffences(parse(file, text)), []);
 });

@@ -3,8 +3,8 @@ import { must } from '../../src/base/lib/assert.ts';
 import { formatScenario } from '../../src/runner/open/parse/format-scenario.ts';
 import type { ScenarioChange } from '../../src/runner/report/recording/change.ts';
 import { getKindCode } from '../../src/runner/report/recording/event-log.ts';
+import { buildRequested } from '../../src/runner/report/session/build-requested.ts';
 import { ScenarioError } from '../../src/scenario/scenario-error.ts';
-import { buildRequested } from '../../src/tester/build-requested.ts';
 import { findFirstDifference } from '../../src/web/branches/branch.ts';
 import { describeChanges } from '../../src/web/branches/describe-changes.ts';
 import {

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
+import { buildRequested } from '../../src/runner/report/session/build-requested.ts';
 import { Session } from '../../src/runner/report/session/session.ts';
 import { labelVerdict } from '../../src/runner/report/terminal/verdict-label.ts';
-import { buildRequested } from '../../src/tester/build-requested.ts';
 import { markViolations } from '../../src/web/findings/finding-events.ts';
 import { EventTimes } from '../../src/web/world/event-times.ts';
 import { repositoryRoot } from '../tidy/repository.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import test from 'ava';
 import { findFailures } from '../../src/runner/report/recording/find-failures.ts';
 import { playScenario } from '../../src/runner/report/recording/played-run.ts';
-import { buildRequested } from '../../src/tester/build-requested.ts';
+import { buildRequested } from '../../src/runner/report/session/build-requested.ts';
 import { LESSONS } from '../../src/web/lessons/lessons.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 

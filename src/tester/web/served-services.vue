@@ -6,9 +6,9 @@ import { computed, ref, shallowRef } from 'vue';
 import type { ScenarioChange } from '../../runner/report/recording/change.ts';
 import { useWindowEvent } from '../../web/controls/use-window-event.ts';
 import { formatFragment, parseFragment } from '../../web/link/fragment.ts';
-import { fetchRun } from '../../web/recorded/fetch-run.ts';
 import type { RunMetadata } from '../../web/recorded/run-metadata.ts';
 import type { ServicesRun } from '../services/recording/services-run.ts';
+import { fetchRun } from './fetch-run.ts';
 import ServicesPage from './services/services-page.vue';
 import '../../web/recorded/header.css';
 

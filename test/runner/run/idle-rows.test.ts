@@ -1,5 +1,5 @@
 import test from 'ava';
-import { run } from '../../../src/api/index.ts';
+import { run } from '../../../src/entries/library.ts';
 import { formatScore } from '../../../src/runner/report/terminal/scenario.ts';
 
 const WITHOUT_CLIENTS = { title: 'no clients', cluster: { nodes: 3 }, end: 200 } as const;

@@ -1,6 +1,6 @@
 import { dirname } from 'node:path';
 import test, { type ExecutionContext } from 'ava';
-import { simulate } from '../../../src/api/index.ts';
+import { simulate } from '../../../src/entries/library.ts';
 import { runProject, writeProject } from '../services/hosting/run-project.ts';
 
 const FILES = {

@@ -1,5 +1,5 @@
 import { dirname, join } from 'node:path';
-import { race } from '../../../src/api/index.ts';
+import { race } from '../../../src/entries/library.ts';
 import { runApplication } from '../../cli/application.ts';
 import { needs, TRACER } from '../../needs.ts';
 import { writeProject } from '../services/hosting/run-project.ts';

@@ -1,7 +1,7 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
-import { race } from '../../../src/api/index.ts';
+import { race } from '../../../src/entries/library.ts';
 import type { RaceSchedule, RaceStep } from '../../../src/tester/plan/race-schedule.ts';
 import { hasFairSteps } from '../../../src/tester/race/fair-schedule.ts';
 import { needs, REDIS, TRACER } from '../../needs.ts';

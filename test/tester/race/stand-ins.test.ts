@@ -1,4 +1,4 @@
-import { race } from '../../../src/api/index.ts';
+import { race } from '../../../src/entries/library.ts';
 import { needs, TRACER } from '../../needs.ts';
 import { runProject, writeProject } from '../services/hosting/run-project.ts';
 

@@ -1,4 +1,3 @@
-import { formatChangedFinding } from '../../../cli/format-passed-finding.ts';
 import { type Failure, identifyRow } from '../../../runner/explain/identity/failures.ts';
 import { chooseRowToExplain, recordRun } from '../../../runner/explain/recording.ts';
 import { explainFailure } from '../../../runner/explain/story.ts';
@@ -14,6 +13,7 @@ import type { ServicesStory } from '../../services/explain/tell-services.ts';
 import { createOutputFilter } from '../../services/explain/trail/quote-hosts.ts';
 import { isOfCluster } from '../../services/explain/trail/tell-cluster.ts';
 import { formatEvidence, formatServicesStory } from '../../services/report/format-story.ts';
+import { formatChangedFinding } from '../format-passed-finding.ts';
 import { formatSaveCommand } from '../replay/find-step.ts';
 
 export interface FailureText {

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
-import { simulate } from '../../../../src/api/index.ts';
+import { simulate } from '../../../../src/entries/library.ts';
 import { temporaryFolder } from '../../../cli/application.ts';
 
 test('a request that computes without end is reported with its line, though a test sent it', async (t) => {

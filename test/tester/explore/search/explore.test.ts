@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import test, { type ExecutionContext } from 'ava';
-import { eventually, SimulationError, simulate } from '../../../../src/api/index.ts';
+import { eventually, SimulationError, simulate } from '../../../../src/entries/library.ts';
 import { temporaryFolder, testcases } from '../../../cli/application.ts';
 import { follow } from '../../../cli/follow.ts';
 import { IS_SOAK } from '../../../soak.ts';

@@ -1,7 +1,7 @@
 import test from 'ava';
-import { run } from '../../../../src/api/index.ts';
 import { must } from '../../../../src/base/lib/assert.ts';
 import { runInMacrotask } from '../../../../src/base/os/run-in-macrotask.ts';
+import { run } from '../../../../src/entries/library.ts';
 import { chooseRowToExplain, recordRun } from '../../../../src/runner/explain/recording.ts';
 import { explainFailure } from '../../../../src/runner/explain/story.ts';
 import { needs, REDIS, TRACER } from '../../../needs.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import test from 'ava';
-import { run, SimulationError, simulate } from '../../../../src/api/index.ts';
+import { run, SimulationError, simulate } from '../../../../src/entries/library.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
 
 const shop = { file: `${repositoryRoot}/testcases/services/hasty-shop.js`, port: 8080 };

@@ -8,7 +8,7 @@ import {
   type SimulateOptions,
   SimulationError,
   simulate,
-} from '../../../../src/api/index.ts';
+} from '../../../../src/entries/library.ts';
 
 const WEB = `import { createServer } from 'node:http';
 import { gzipSync } from 'node:zlib';

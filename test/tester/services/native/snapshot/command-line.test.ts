@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { closeSync, openSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { sweep as sweepInLibrary } from '../../../../../src/api/index.ts';
+import { sweep as sweepInLibrary } from '../../../../../src/entries/library.ts';
 import { repositoryRoot } from '../../../../tidy/repository.ts';
 import { createFiles } from '../files/run-command.ts';
 import { tracedSerially } from '../tracer/traced.ts';

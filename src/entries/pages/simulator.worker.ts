@@ -3,14 +3,14 @@
 import { attempt } from '../../base/lib/attempt.ts';
 import { HistoryError } from '../../check/history/history-error.ts';
 import { readTestcase } from '../../runner/open/parse/testcase.ts';
+import { buildRequested } from '../../runner/report/session/build-requested.ts';
 import { parseReply } from '../../runner/report/session/reply-json.ts';
 import { Session } from '../../runner/report/session/session.ts';
 import type { OpenedRun, RunRequest, Simulator } from '../../runner/report/session/simulator.ts';
 import { ScenarioError } from '../../scenario/scenario-error.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
-import { buildRequested } from '../../tester/build-requested.ts';
 import { readScenarioFile } from '../../tester/scenario/read.ts';
-import type { ThreadReply, ThreadRequest } from './simulator-thread.ts';
+import type { ThreadReply, ThreadRequest } from '../../web/simulator/simulator-thread.ts';
 
 /** The ID of the call being handled, used to tag progress messages. */
 let currentCallId = 0;

@@ -13,16 +13,16 @@ import { createBatchRunner } from '../runner/search/sweep/run-batch.ts';
 import { createSeedRunner } from '../runner/search/sweep/seed-runner.ts';
 import { runShrinkTask, type ShrinkTask } from '../runner/search/sweep/shrink-seed.ts';
 import { withoutSnapshots } from '../systems/process/snapshot-switch.ts';
-import { createExploreExecutor } from './explore/explore-tasks.ts';
-import { createGradeExecutor } from './grade/grade-tasks.ts';
-import { playSavedRun, type SavedRunTask } from './grade/saved-runs.ts';
-import { loadStore } from './grade/stores.ts';
-import { loadTestcase, prepareTestcase } from './load.ts';
-import type { Baseline } from './plan/baseline.ts';
-import { createLocalExecutor } from './race/executors.ts';
-import { MEASURE_VARIABLE } from './services/load/measured-testcase.ts';
-import type { BaselineJob } from './workers/measure-baselines.ts';
-import type { TrialJob } from './workers/task-workers.ts';
+import { createExploreExecutor } from '../tester/explore/explore-tasks.ts';
+import { createGradeExecutor } from '../tester/grade/grade-tasks.ts';
+import { playSavedRun, type SavedRunTask } from '../tester/grade/saved-runs.ts';
+import { loadStore } from '../tester/grade/stores.ts';
+import { loadTestcase, prepareTestcase } from '../tester/load.ts';
+import type { Baseline } from '../tester/plan/baseline.ts';
+import { createLocalExecutor } from '../tester/race/executors.ts';
+import { MEASURE_VARIABLE } from '../tester/services/load/measured-testcase.ts';
+import type { BaselineJob } from '../tester/workers/measure-baselines.ts';
+import type { TrialJob } from '../tester/workers/task-workers.ts';
 
 const EXECUTORS = { race: createLocalExecutor, explore: createExploreExecutor, grade: createGradeExecutor };
 

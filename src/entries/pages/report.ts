@@ -5,13 +5,13 @@ import { type App, createApp } from 'vue';
 import { parseRecordedRun } from '../../runner/report/recording/recorded-run.ts';
 import type { HistoryReport } from '../../runner/report/terminal/history-report.ts';
 import ReportedServices from '../../tester/web/reported-services.vue';
-import { decompressText } from '../link/compress.ts';
-import HistoryApp from './history-app.vue';
-import RecordedApp from './recorded-app.vue';
-import { RecordedSource } from './recorded-source.ts';
-import { appendChangeFlag, type RunMetadata } from './run-metadata.ts';
-import '../style/theme.css';
-import './print.css';
+import { decompressText } from '../../web/link/compress.ts';
+import HistoryApp from '../../web/recorded/history-app.vue';
+import RecordedApp from '../../web/recorded/recorded-app.vue';
+import { RecordedSource } from '../../web/recorded/recorded-source.ts';
+import { appendChangeFlag, type RunMetadata } from '../../web/recorded/run-metadata.ts';
+import '../../web/style/theme.css';
+import '../../web/recorded/print.css';
 
 const readElementText = (id: string): string | undefined =>
   document.getElementById(id)?.textContent ?? undefined;

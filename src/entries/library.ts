@@ -1,53 +1,20 @@
 /** Public entry point of `orrery-sim`: runs simulated scenarios from a test, under one seed or many. */
+
+import type { ScenarioSource } from '../api/open.ts';
+import type { RunResult } from '../api/result.ts';
+import { type RunOptions, runScenario } from '../api/run.ts';
+import { type SimulateOptions, simulateSeeds } from '../api/simulate.ts';
+import type { SimulatedWorld } from '../api/simulated-world.ts';
+import { type SweepOptions, sweepScenario } from '../api/sweep.ts';
+import type { SweepSummary } from '../api/sweep-error.ts';
 import { throwMasked } from '../base/os/secrets.ts';
 import { type RaceOptions, type RaceSummary, raceScenario } from '../tester/api/race.ts';
-import type { ScenarioSource } from './open.ts';
-import type { RunResult } from './result.ts';
-import { type RunOptions, runScenario } from './run.ts';
-import { type SimulateOptions, simulateSeeds } from './simulate.ts';
-import type { SimulatedWorld } from './simulated-world.ts';
-import { type SweepOptions, sweepScenario } from './sweep.ts';
-import type { SweepSummary } from './sweep-error.ts';
 
-export type { Json } from '../base/lib/json.ts';
-export type { EventType, HistoryEvent, ProcessName } from '../check/history/event.ts';
-export type { Verb } from '../check/history/verb.ts';
-export type { Answer, ClientRequest, Handlers, NodeContext } from '../scenario/protocol.ts';
-export type { RaceOptions, RaceSummary } from '../tester/api/race.ts';
-export type {
-  RaceActor,
-  RaceCast,
-  RaceSchedule,
-  RaceStart,
-  RaceStep,
-} from '../tester/plan/race-schedule.ts';
-export type { Difference } from '../tester/race/check/differences.ts';
-export type { RaceResult } from '../tester/race/find-races.ts';
-export type {
-  CutPlan,
-  PairPlan,
-  RaceFinding,
-  RaceOutcome,
-  RaceStatement,
-  TrialPlan,
-} from '../tester/race/finding.ts';
-export type { RaceCoverage } from '../tester/race/search/coverage.ts';
-export type { RaceGroup } from '../tester/race/search/finding-groups.ts';
-export type { RaceDepth, RaceDropReason } from '../tester/race/strategies/strategy.ts';
-export type {
-  Adapter,
-  AdapterArgs,
-  AdapterContext,
-  AdapterOperation,
-  AdapterResult,
-  AdapterStep,
-  AdapterWrite,
-} from '../tester/services/node/workload/adapter.ts';
-export { always, eventually, settles, sometimes } from './assertions.ts';
-export type { ScenarioSource } from './open.ts';
-export type { Check, RunEvent, RunResult, Verdict } from './result.ts';
-export type { RunOptions } from './run.ts';
-export type { ProtocolClass, ProtocolFunction, Scenario } from './scenario.ts';
+export { always, eventually, settles, sometimes } from '../api/assertions.ts';
+export type { ScenarioSource } from '../api/open.ts';
+export type { Check, RunEvent, RunResult, Verdict } from '../api/result.ts';
+export type { RunOptions } from '../api/run.ts';
+export type { ProtocolClass, ProtocolFunction, Scenario } from '../api/scenario.ts';
 export type {
   ActionFault,
   AimFault,
@@ -104,13 +71,47 @@ export type {
   SwizzleFault,
   WithholdFault,
   Workload,
-} from './scenario-fields.ts';
-export type { SimulateOptions } from './simulate.ts';
-export type { ClientAnswer, NodeName, SimulatedClient, SimulatedWorld } from './simulated-world.ts';
-export { SimulationError } from './simulation-error.ts';
-export type { SweepOptions, SweepProgress } from './sweep.ts';
-export type { SweepFailure, SweepSummary } from './sweep-error.ts';
-export { SweepError } from './sweep-error.ts';
+} from '../api/scenario-fields.ts';
+export type { SimulateOptions } from '../api/simulate.ts';
+export type { ClientAnswer, NodeName, SimulatedClient, SimulatedWorld } from '../api/simulated-world.ts';
+export { SimulationError } from '../api/simulation-error.ts';
+export type { SweepOptions, SweepProgress } from '../api/sweep.ts';
+export type { SweepFailure, SweepSummary } from '../api/sweep-error.ts';
+export { SweepError } from '../api/sweep-error.ts';
+export type { Json } from '../base/lib/json.ts';
+export type { EventType, HistoryEvent, ProcessName } from '../check/history/event.ts';
+export type { Verb } from '../check/history/verb.ts';
+export type { Answer, ClientRequest, Handlers, NodeContext } from '../scenario/protocol.ts';
+export type { RaceOptions, RaceSummary } from '../tester/api/race.ts';
+export type {
+  RaceActor,
+  RaceCast,
+  RaceSchedule,
+  RaceStart,
+  RaceStep,
+} from '../tester/plan/race-schedule.ts';
+export type { Difference } from '../tester/race/check/differences.ts';
+export type { RaceResult } from '../tester/race/find-races.ts';
+export type {
+  CutPlan,
+  PairPlan,
+  RaceFinding,
+  RaceOutcome,
+  RaceStatement,
+  TrialPlan,
+} from '../tester/race/finding.ts';
+export type { RaceCoverage } from '../tester/race/search/coverage.ts';
+export type { RaceGroup } from '../tester/race/search/finding-groups.ts';
+export type { RaceDepth, RaceDropReason } from '../tester/race/strategies/strategy.ts';
+export type {
+  Adapter,
+  AdapterArgs,
+  AdapterContext,
+  AdapterOperation,
+  AdapterResult,
+  AdapterStep,
+  AdapterWrite,
+} from '../tester/services/node/workload/adapter.ts';
 
 /**
  * Runs a scenario once and checks it.

@@ -1,9 +1,9 @@
 import { dirname, join } from 'node:path';
-import { applicationCommand } from '../base/os/home.ts';
-import { quotePath } from '../base/os/quote.ts';
-import { shortenKey } from '../runner/search/accepted/failure-key.ts';
-import type { FindingRecord } from '../scenario/finding.ts';
-import type { Scenario } from '../scenario/scenario.ts';
+import { applicationCommand } from '../../base/os/home.ts';
+import { quotePath } from '../../base/os/quote.ts';
+import { shortenKey } from '../../runner/search/accepted/failure-key.ts';
+import type { FindingRecord } from '../../scenario/finding.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 
 /** Says what the pass of a saved finding does not show, and which command does. */
 export function formatPassedFinding(file: string, { finding }: Scenario, digest: string): readonly string[] {

@@ -2,13 +2,13 @@
 
 import { createApp } from 'vue';
 import { parseRecordedRun } from '../../runner/report/recording/recorded-run.ts';
-import ServedServices from '../../tester/web/served-services.vue';
+import RecordedApp from '../../web/recorded/recorded-app.vue';
+import { RecordedSource } from '../../web/recorded/recorded-source.ts';
+import type { RunMetadata } from '../../web/recorded/run-metadata.ts';
 import { fetchRun } from './fetch-run.ts';
-import RecordedApp from './recorded-app.vue';
-import { RecordedSource } from './recorded-source.ts';
-import type { RunMetadata } from './run-metadata.ts';
-import '../style/fonts.css';
-import '../style/theme.css';
+import ServedServices from './served-services.vue';
+import '../../web/style/fonts.css';
+import '../../web/style/theme.css';
 
 function showPlayer(metadata: RunMetadata): void {
   const parse = (json: string) => {

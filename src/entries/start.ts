@@ -1,12 +1,12 @@
 #!/usr/bin/env node
 /** The executable behind `./Application` and `orrery`, and the one place that decides what to load. */
-import './require-node-version.ts';
+import '../cli/require-node-version.ts';
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import type * as Classic from './classic.ts';
-import type * as Main from './main.ts';
-import { matchPlainRun } from './plain-run.ts';
-import { runBundle } from './run-bundle.ts';
+import type * as Classic from '../cli/classic.ts';
+import { matchPlainRun } from '../cli/plain-run.ts';
+import { runBundle } from '../cli/run-bundle.ts';
+import type * as Main from './command.ts';
 
 const args = process.argv.slice(2);
 const plainRun = matchPlainRun(args);

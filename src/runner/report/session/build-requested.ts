@@ -1,11 +1,11 @@
-import { readTestcase } from '../runner/open/parse/testcase.ts';
-import { changeScenario } from '../runner/report/recording/change-scenario.ts';
-import type { RunRequest } from '../runner/report/session/simulator.ts';
-import type { CustomProtocol } from '../scenario/protocol-program.ts';
-import type { Scenario } from '../scenario/scenario.ts';
-import type { Baseline } from './plan/baseline.ts';
-import type { BaselineNeeds } from './scenario/expand/baseline.ts';
-import { type ParsedScenarioFile, readScenarioFile } from './scenario/read.ts';
+import type { CustomProtocol } from '../../../scenario/protocol-program.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
+import type { Baseline } from '../../../tester/plan/baseline.ts';
+import type { BaselineNeeds } from '../../../tester/scenario/expand/baseline.ts';
+import { type ParsedScenarioFile, readScenarioFile } from '../../../tester/scenario/read.ts';
+import { readTestcase } from '../../open/parse/testcase.ts';
+import { changeScenario } from '../recording/change-scenario.ts';
+import type { RunRequest } from './simulator.ts';
 
 /** What only `orrery play` can give a run: its code, and the measuring of its baseline, which runs that code. */
 interface Server {

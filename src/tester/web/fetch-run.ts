@@ -1,5 +1,5 @@
 import type { RunRequest } from '../../runner/report/session/simulator.ts';
-import type { RunMetadata } from './run-metadata.ts';
+import type { RunMetadata } from '../../web/recorded/run-metadata.ts';
 
 /**
  * Has the server of `orrery play` run its testcase with the request's changes.

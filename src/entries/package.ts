@@ -1,5 +1,5 @@
 import { createRequire } from 'node:module';
-import type * as Library from './index.ts';
+import type * as Library from './library.ts';
 
 const bundle = Number.parseInt(process.versions.node, 10) < 26 ? './older-node.cjs' : './library.cjs';
 

@@ -1,14 +1,14 @@
 /** What a sweep tells its workers of its testcases, and how a worker loads those from its own copy of the project. */
 import { relative, resolve } from 'node:path';
-import { readTestcaseText } from '../../base/os/read-text.ts';
-import { badInput, badUsage } from '../../base/os/user-error.ts';
-import { isUserError } from '../../runner/open/internal-error.ts';
-import type { Testcase, TestcaseText } from '../../runner/open/testcase.ts';
-import type { QueuedTestcase } from '../../runner/search/queue/registry.ts';
-import { prepareTestcase } from '../load.ts';
-import { runsServices } from '../scenario/runs-services.ts';
-import { isWithin } from '../services/native/project.ts';
-import { describeDifference, hashProject } from './project-files.ts';
+import { readTestcaseText } from '../../../base/os/read-text.ts';
+import { badInput, badUsage } from '../../../base/os/user-error.ts';
+import { prepareTestcase } from '../../../tester/load.ts';
+import { runsServices } from '../../../tester/scenario/runs-services.ts';
+import { isWithin } from '../../../tester/services/native/project.ts';
+import { describeDifference, hashProject } from '../../../tester/workers/project-files.ts';
+import { isUserError } from '../../open/internal-error.ts';
+import type { Testcase, TestcaseText } from '../../open/testcase.ts';
+import type { QueuedTestcase } from './registry.ts';
 
 /** Leaves out all code, and the text of a scenario of services, which has their variables. */
 export function toQueuedTestcase(testcase: Testcase): QueuedTestcase {
