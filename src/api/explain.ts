@@ -3,15 +3,13 @@
 import { formatCount } from '../base/lib/words.ts';
 import { chooseRowToExplain, type Recording } from '../runner/explain/recording.ts';
 import type { StoryLine } from '../runner/explain/steps/line.ts';
-import { explainFailure } from '../runner/explain/story.ts';
+import { explainFailure, type Story } from '../runner/explain/story.ts';
 import { PLAIN } from '../runner/report/terminal/paint.ts';
 import { formatSteps, wrapText } from '../runner/report/terminal/story.ts';
 import { createWording } from '../runner/run/create-wording.ts';
 import type { JudgedRow } from '../runner/run/judge.ts';
 import { CHECKER_NAMES } from '../scenario/expectation.ts';
 import type { TraceEvent } from '../sim/trace/event.ts';
-import type { ServicesStory } from '../tester/services/explain/tell-services.ts';
-import { formatTrafficStory } from '../tester/services/report/traffic-story.ts';
 import type { Check, RunResult } from './result.ts';
 
 /** Target length of an explanation. A longer one would push the test name or stack trace off the screen. */
@@ -57,8 +55,9 @@ function formatFailure(recording: Recording, maxLines: number): readonly string[
   const check = chooseRowToExplain(recording.judged);
   // `met`: the scenario expects this verdict, so there is nothing to explain.
   if (check?.witness === undefined || check.met) return [];
-  const story: ServicesStory = explainFailure(recording, check, check.witness);
-  if (story.traffic !== undefined) return formatTrafficStory(story.traffic, PLAIN);
+  const story = explainFailure(recording, check, check.witness);
+  const columns = recording.scenario.system?.code?.explainer.formatColumns(story);
+  if (columns !== undefined) return columns;
   const heading = [
     '',
     ...wrapText(`${story.checker} requires: ${story.meaning}.`, '  ', '  '),
@@ -79,7 +78,11 @@ export function formatFailureEvents(
 ): readonly string[] {
   const { witness } = check;
   if (witness === undefined) return [];
-  return formatAbridgedStory(recording, explainFailure(recording, check, witness), witness.events, maxLines);
+  const story = explainFailure(recording, check, witness);
+  return (
+    recording.scenario.system?.code?.explainer.formatColumns(story) ??
+    formatAbridgedStory(recording, story, witness.events, maxLines)
+  );
 }
 
 /**
@@ -89,11 +92,10 @@ export function formatFailureEvents(
  */
 function formatAbridgedStory(
   { events, scenario }: Recording,
-  { lines: steps, traffic }: ServicesStory,
+  { lines: steps }: Story,
   proof: readonly TraceEvent[],
   maxLines: number,
 ): readonly string[] {
-  if (traffic !== undefined) return formatTrafficStory(traffic, PLAIN);
   const proofIndexes = new Set(proof.map((event) => events.indexOf(event)));
   const canOmit = ({ eventIndex, weight }: StoryLine, lineCount: number): boolean =>
     !proofIndexes.has(eventIndex) &&

@@ -10,7 +10,7 @@ import type { RareEvent } from '../sim/trace/event.ts';
 import type { SimulationOptions } from '../sim/world/simulation-options.ts';
 import { playUntilOverOrHung } from '../systems/protocol/time-limit.ts';
 import { MachineBusyError } from '../systems/sandbox/tracer-error.ts';
-import { namesOnly, withReruns } from '../tester/scenario/expand/services.ts';
+import type { TestParts } from './test-parts.ts';
 
 /**
  * Acts added by the test are numbered from here, above those of any scenario file. An act's number keys its
@@ -43,6 +43,7 @@ interface PendingCondition {
  */
 export class InteractiveRun {
   readonly #scenario: Scenario;
+  readonly #parts: TestParts | undefined;
   /** Sorted by tick and shared with the simulation, which reads each act only when it is due. */
   readonly #acts: Act[];
   /** Shared with the simulation too. */
@@ -59,7 +60,13 @@ export class InteractiveRun {
   #isClosed = false;
 
   /** @param onEvent called during a tick, before the test function resumes */
-  constructor(scenario: Scenario, options: SimulationOptions, onEvent: (event: RareEvent) => void) {
+  constructor(
+    scenario: Scenario,
+    options: SimulationOptions,
+    parts: TestParts | undefined,
+    onEvent: (event: RareEvent) => void,
+  ) {
+    this.#parts = parts;
     this.#scenario = scenario;
     this.#acts = [...scenario.acts];
     this.#hosts = [...scenario.hosts];
@@ -129,7 +136,7 @@ export class InteractiveRun {
   /** Call this for a restart, crash or kill. As in a file, one of a set-up client alone implies `setup: rerun`. */
   allowRerun(numbers: readonly number[]): void {
     for (const [index, host] of this.#hosts.entries())
-      if (numbers.length > 0 && namesOnly(numbers, host, this.#hosts)) this.#hosts[index] = withReruns(host);
+      this.#hosts[index] = this.#parts?.allowRerun(host, numbers, this.#hosts) ?? host;
   }
 
   /** Calls `wake` after `ticks` ticks. Returns a function that cancels the wait. */

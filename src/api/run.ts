@@ -7,7 +7,9 @@ import { maskSecrets, maskText } from '../base/os/secrets.ts';
 import type { HistoryEvent } from '../check/history/event.ts';
 import { type Recording, recordRun } from '../runner/explain/recording.ts';
 import { InternalError } from '../runner/open/internal-error.ts';
+import type { Loader } from '../runner/open/load.ts';
 import { runTestcase } from '../runner/open/run-testcase.ts';
+import { formatLeadUp } from '../runner/report/terminal/lead-up.ts';
 import { PLAIN } from '../runner/report/terminal/paint.ts';
 import { ClientHistory, chooseHistoryModel } from '../runner/run/client-history.ts';
 import { simulate } from '../runner/run/simulate.ts';
@@ -15,8 +17,6 @@ import { dropSnapshots } from '../runner/run/snapshots.ts';
 import type { Scenario as InternalScenario } from '../scenario/scenario.ts';
 import type { RareEvent, TraceEvent } from '../sim/trace/event.ts';
 import { CustomProtocolError } from '../systems/sandbox/custom-protocol-error.ts';
-import { runsServices } from '../tester/scenario/runs-services.ts';
-import { formatLeadUp } from '../tester/services/report/lead-up.ts';
 import { explainRun } from './explain.ts';
 import { checkDeterministic } from './in-process-protocol.ts';
 import { type OpenedScenario, openScenario, type ScenarioSource, saveScenario } from './open.ts';
@@ -34,9 +34,13 @@ export interface RunOptions {
 
 const KNOWN_OPTIONS: Readonly<Record<keyof RunOptions, true>> = { seed: true, folder: true, out: true };
 
-export async function runScenario(source: ScenarioSource, options: RunOptions): Promise<RunResult> {
+export async function runScenario(
+  source: ScenarioSource,
+  options: RunOptions,
+  loader: Loader,
+): Promise<RunResult> {
   rejectUnknownOptions(options, KNOWN_OPTIONS);
-  let opened = openScenario(source, resolveFolder(options));
+  let opened = openScenario(source, resolveFolder(options), loader);
   const { seed = opened.testcase.seed, out } = options;
   requireInteger('seed', seed, 0, MAX_SEED);
   const runFolder = out === undefined ? undefined : join(out, opened.testcase.name, `${seed}`);
@@ -58,7 +62,7 @@ function runAndCheck(
   const { seed } = scenario;
   const command = opened.commandFor(seed);
   // Services cannot be simulated again after an `await`, so their events and history are kept from this run.
-  const kept = runsServices(scenario) ? new KeptRun() : undefined;
+  const kept = scenario.system && new KeptRun();
   const testcaseResult = withReproduction(scenario, command, () =>
     runTestcase({ testcase, scenario, folder: runFolder, ...kept?.listeners }),
   );

@@ -1,7 +1,9 @@
 /** Implements the library's `simulate`: runs a test function against a simulated cluster, once per seed. */
 
+import { must } from '../base/lib/assert.ts';
 import { runInMacrotask } from '../base/os/run-in-macrotask.ts';
 import { badUsage } from '../base/os/user-error.ts';
+import type { Loader } from '../runner/open/load.ts';
 import { toFileFields } from '../runner/open/parse/format-scenario.ts';
 import { judge } from '../runner/run/judge.ts';
 import { findCode } from '../runner/run/scenario-kind.ts';
@@ -11,14 +13,14 @@ import { SwarmRandom } from '../scenario/faults/draw/swarm-random.ts';
 import type { Scenario as InternalScenario } from '../scenario/scenario.ts';
 import { runsBuiltInStore } from '../scenario/scenario.ts';
 import type { SimulationOptions } from '../sim/world/simulation-options.ts';
-import { exploreTest } from '../tester/api/explore-test.ts';
 import { findTestGoals } from './assertions.ts';
 import { openScenario } from './open.ts';
 import { parseSeeds, rejectUnknownOptions, resolveFolder } from './options.ts';
 import type { Scenario } from './scenario.ts';
-import { isJudged, runWithTest, type SimulatedWorld, type TestRun } from './simulated-world.ts';
+import { isJudged, runWithTest, type SimulatedWorld } from './simulated-world.ts';
 import { createSimulationError } from './simulation-error.ts';
 import { sweepScenario } from './sweep.ts';
+import type { TestParts, TestRun } from './test-parts.ts';
 
 /** Describes the cluster and its faults: the fields of a scenario, minus those that the test replaces. */
 export interface SimulateOptions
@@ -53,7 +55,7 @@ export interface SimulateOptions
   readonly folder?: string | URL | undefined;
 }
 
-const KNOWN_OPTIONS: Readonly<Record<keyof SimulateOptions, true>> = {
+const KNOWN_OPTIONS: Readonly<Record<keyof SimulateOptions, true> & Record<string, true>> = {
   nodes: true,
   protocol: true,
   seeds: true,
@@ -91,10 +93,12 @@ const MAX_TICK = 100_000_000;
 export async function simulateSeeds(
   options: SimulateOptions,
   testFunction: (world: SimulatedWorld) => unknown,
+  loader: Loader,
+  parts: TestParts | undefined,
 ): Promise<{ readonly runs: number }> {
   requireArguments(options, testFunction);
   const { from, to } = parseSeeds(options.seeds) ?? DEFAULT_SEEDS;
-  const { testcase } = openScenario(createBaseScenario(options), resolveFolder(options));
+  const { testcase } = openScenario(createBaseScenario(options), resolveFolder(options), loader);
   const firstScenario = testcase.build(from);
   const goals = new Set([...(findCode(firstScenario)?.goals ?? []), ...findTestGoals(testFunction)]);
   const reachedGoals = new Set<string>();
@@ -117,16 +121,17 @@ export async function simulateSeeds(
         recordAlwaysPassed: () => idleCheckers.delete('always'),
       },
       simulationOptions,
+      parts,
     );
     runs += 1;
     for (const event of run.events)
       if (event.kind === 'noted' && event.note.kind === 'goal-declared') goals.add(event.note.goal);
-    for (const checker of await checkRun(run, options, reproduce)) idleCheckers.delete(checker);
+    for (const checker of await checkRun(run, options, reproduce, loader)) idleCheckers.delete(checker);
     return run;
   };
   try {
     if (options.faults === 'explore')
-      await exploreTest(build, { seed: from, patience: to - from + 1 }, runAndCheck);
+      await must(parts, 'services').explore(build, { seed: from, patience: to - from + 1 }, runAndCheck);
     else
       for (let seed = from; seed <= to; seed += 1)
         await runAndCheck(build(seed), `the option seeds: [${seed}, ${seed}]`);
@@ -151,6 +156,7 @@ async function checkRun(
   { scenario, events, thrown }: TestRun,
   options: SimulateOptions,
   reproduce: string,
+  loader: Loader,
 ): Promise<string[]> {
   const fail = async (cause: unknown): Promise<never> => {
     // Creating the error replays the run, which for services is impossible inside a promise callback.
@@ -158,6 +164,7 @@ async function checkRun(
       createSimulationError(scenario, toScenarioObject(scenario, options), cause, {
         folder: resolveFolder(options),
         reproduce,
+        extension: loader.extension,
         notes: listSkippedSetUps(scenario, events).map(({ example }) => example),
       }),
     );
@@ -167,7 +174,9 @@ async function checkRun(
   if (judged?.met === 'no') {
     // A sweep of this one seed rejects with the failed checks and a shrunk scenario.
     const seeds = [scenario.seed, scenario.seed] as const;
-    await sweepScenario(toScenarioObject(scenario, options), { seeds, folder: options.folder }).catch(fail);
+    await sweepScenario(toScenarioObject(scenario, options), { seeds, folder: options.folder }, loader).catch(
+      fail,
+    );
   }
   // A run in which a client never ended, or a call was not simulated, has not tested what it was meant to.
   const open = judged?.rows.find(({ met, vacuous }) => !met && !vacuous);
@@ -179,13 +188,14 @@ async function checkRun(
 function createBaseScenario(options: SimulateOptions): Scenario {
   // `seeds` and `folder` are not scenario fields.
   const { nodes = 3, faults, seeds: _seeds, folder: _folder, ...fields } = options;
+  const hasServices = 'services' in fields && fields.services !== undefined;
   return {
-    title: fields.services === undefined ? 'A simulated cluster' : 'A test of services',
+    title: hasServices ? 'A test of services' : 'A simulated cluster',
     end: MAX_TICK,
     // Assertions made by services are always checked.
-    expect: fields.services === undefined ? {} : { always: 'holds' },
+    expect: hasServices ? { always: 'holds' } : {},
     ...fields,
-    ...(fields.services === undefined ? { cluster: { nodes, ...fields.cluster } } : {}),
+    ...(hasServices ? {} : { cluster: { nodes, ...fields.cluster } }),
     ...toFaultFields(faults),
   };
 }

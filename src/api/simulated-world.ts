@@ -11,11 +11,10 @@ import type { Scenario } from '../scenario/scenario.ts';
 import { SIGNAL_NAMES } from '../sim/acts/host-controls.ts';
 import type { RareEvent } from '../sim/trace/event.ts';
 import type { SimulationOptions } from '../sim/world/simulation-options.ts';
-import { createSimulatedFetch } from '../tester/api/simulated-fetch.ts';
-import { runsServices } from '../tester/scenario/runs-services.ts';
 import { type AssertionRecorder, withAssertions } from './assertions.ts';
 import { InteractiveRun, SetUpError } from './interactive-run.ts';
 import { requireInteger } from './options.ts';
+import type { TestParts, TestRun } from './test-parts.ts';
 
 /**
  * The result of an operation. `failed` means that it definitely had no effect. `unknown` means that it may
@@ -92,19 +91,9 @@ const FETCH_TIMEOUT_TICKS = 300_000;
 /** Equal to the maximum length of a run. */
 const MAX_SLEEP_TICKS = 100_000_000;
 
-/** The outcome of `runWithTest`. */
-export interface TestRun {
-  /** A scenario that reproduces the run without the test function. */
-  readonly scenario: Scenario;
-  /** Input for the checkers: all events but packets and timers. Empty unless it `isJudged`. */
-  readonly events: readonly RareEvent[];
-  /** Set if the test function or the protocol threw. Boxed, because `undefined` can be thrown. */
-  readonly thrown?: { readonly error: unknown };
-}
-
 /** Services are always judged, since their clients and assertions can fail. */
 export function isJudged(scenario: Scenario): boolean {
-  return scenario.expectations.length > 0 || runsServices(scenario);
+  return scenario.expectations.length > 0 || scenario.system !== undefined;
 }
 
 /**
@@ -118,12 +107,13 @@ export async function runWithTest(
   startTick: number,
   recorder: Pick<AssertionRecorder, 'recordGoal' | 'recordAlwaysPassed'>,
   options: SimulationOptions,
+  parts: TestParts | undefined,
 ): Promise<TestRun> {
   const events: RareEvent[] = [];
   const keepsEvents = isJudged(scenario);
   /** Reply callbacks of in-flight requests, by request number. */
   const replyHandlers = new Map<number, (outcome: OperationResult) => void>();
-  const run = new InteractiveRun(scenario, options, (event: RareEvent) => {
+  const run = new InteractiveRun(scenario, options, parts, (event: RareEvent) => {
     if (keepsEvents) events.push(event);
     if (event.kind === 'noted' && event.note.kind === 'goal-reached') recorder.recordGoal(event.note.goal);
     if (event.kind === 'replied') replyHandlers.get(event.request)?.(event.outcome);
@@ -135,7 +125,7 @@ export async function runWithTest(
     expectEventually: (condition: () => unknown, error: Error) => run.expectEventually(condition, error),
   };
   const testDone = withAssertions(assertions, async () => {
-    const world = createWorld(run, scenario, replyHandlers);
+    const world = createWorld(run, scenario, replyHandlers, parts);
     const waitUntil = (isDue: () => boolean) =>
       new Promise<void>((resolve) => void run.wakeWhen(isDue, resolve));
     if (!run.isReady) await waitUntil(() => run.isReady);
@@ -166,6 +156,7 @@ function createWorld(
   run: InteractiveRun,
   scenario: Scenario,
   replyHandlers: Map<number, (outcome: OperationResult) => void>,
+  parts: TestParts | undefined,
 ): SimulatedWorld {
   const { hosts, seed } = scenario;
   const nodes = hosts.map(({ number }) => number);
@@ -180,10 +171,11 @@ function createWorld(
     nodes,
     client: createClient(sendWithTimeout, toNodeNumber),
     hosts: nameServiceHosts(hosts),
-    fetch: createSimulatedFetch(scenario, {
-      isDown: (host) => run.getBootCount(host) === undefined,
-      sendOperation: (operation, host) => sendOperation(operation, host, createFetchTimeout(run, host)),
-    }),
+    fetch:
+      parts?.createFetch(scenario, {
+        isDown: (host) => run.getBootCount(host) === undefined,
+        sendOperation: (operation, host) => sendOperation(operation, host, createFetchTimeout(run, host)),
+      }) ?? (() => Promise.reject(badUsage('fetch is for services; use client'))),
     now: () => run.now,
     sleep: async (ticks) => {
       requireInteger('sleep', ticks, 0, MAX_SLEEP_TICKS);
@@ -201,7 +193,7 @@ function createNodeResolver(scenario: Scenario): (node: NodeName) => number {
     // Hosts are numbered from 1. Anything that is neither a name nor a number fails the check below.
     const number = typeof node === 'string' ? names.indexOf(node) + 1 : node;
     if (numbers.includes(number)) return number;
-    const allowed = (runsServices(scenario) ? names : numbers).join(', ');
+    const allowed = (scenario.system ? names : numbers).join(', ');
     const hint = Array.isArray(node) ? ', as separate arguments instead of an array' : '';
     throw badUsage(`there is no node ${JSON.stringify(node)}; allowed: ${allowed}${hint}`);
   };
@@ -230,12 +222,11 @@ function createFaultControls(run: InteractiveRun, scenario: Scenario): FaultCont
     restart: (...nodes) =>
       run.addAct(() => ({ kind: 'restart', hosts: selectToEnd(nodes), disk: { kind: 'kept' } })),
     kill: (...nodes) => {
-      if (!runsServices(scenario))
-        throw badUsage('only services have a process apart from their host; use crash');
+      if (!scenario.system) throw badUsage('only services have a process apart from their host; use crash');
       run.addAct(() => ({ kind: 'kill', hosts: selectToEnd(nodes) }));
     },
     signal: (name, ...nodes) => {
-      if (!runsServices(scenario) || !SIGNAL_NAMES.includes(name))
+      if (!scenario.system || !SIGNAL_NAMES.includes(name))
         throw badUsage(
           `the signal is ${JSON.stringify(name)}; allowed, for services only: ${SIGNAL_NAMES.join(', ')}`,
         );

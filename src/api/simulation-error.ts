@@ -3,19 +3,19 @@ import { join } from 'node:path';
 import { hashText } from '../base/lib/hash.ts';
 import { toOneLine } from '../base/os/secrets.ts';
 import { isSystemError } from '../base/os/system-error.ts';
-import { formatScenario } from '../runner/open/parse/format-scenario.ts';
+import { formatScenario, withoutDefaults } from '../runner/open/parse/format-scenario.ts';
 import { relocateScenarioPaths } from '../runner/open/relocate.ts';
 import { formatRunCommand } from '../runner/open/run-command.ts';
+import { formatEvents, formatLeadUp } from '../runner/report/terminal/lead-up.ts';
 import { PLAIN } from '../runner/report/terminal/paint.ts';
 import { runUntilFailure } from '../runner/run/run-until-failure.ts';
 import { simulate } from '../runner/run/simulate.ts';
+import type { FileExtension } from '../scenario/file/scenario-fields.ts';
 import type { Scenario as InternalScenario } from '../scenario/scenario.ts';
 import type { RareEvent } from '../sim/trace/event.ts';
 import { listFaultPeriods } from '../sim/trace/fault-periods.ts';
 import { hostNumber } from '../sim/world/node-ids.ts';
 import { CustomProtocolError } from '../systems/sandbox/custom-protocol-error.ts';
-import { runsServices } from '../tester/scenario/runs-services.ts';
-import { formatEvents, formatLastTraffic, formatLeadUp } from '../tester/services/report/lead-up.ts';
 import type { Scenario } from './scenario.ts';
 import { findCallerPosition } from './stack-frames.ts';
 import { formatCounterexample, SweepError } from './sweep-error.ts';
@@ -41,23 +41,26 @@ export class SimulationError extends Error {
   }
 }
 
+interface FailedTest {
+  readonly folder: string;
+  readonly reproduce: string;
+  readonly notes: readonly string[];
+  readonly extension: FileExtension | undefined;
+}
+
 /** Creates the error for a failed run, which is given in both its internal and its public form. */
 export function createSimulationError(
   internalScenario: InternalScenario,
   scenario: Scenario,
   cause: unknown,
-  {
-    folder,
-    reproduce,
-    notes,
-  }: { readonly folder: string; readonly reproduce: string; readonly notes: readonly string[] },
+  { folder, reproduce, notes, extension }: FailedTest,
 ): SimulationError {
   const { title, seed } = internalScenario;
   const lines = [
     `${title}: failed with seed ${seed}`,
-    ...formatCause(internalScenario, cause),
+    ...formatCause(internalScenario, cause, (text) => withoutDefaults(text, extension)),
     ...notes,
-    ...(runsServices(internalScenario) ? saveRun(internalScenario, folder) : []),
+    ...(internalScenario.system ? saveRun(internalScenario, folder) : []),
     `reproduce: the same test with ${reproduce}`,
   ];
   return new SimulationError(lines.join('\n'), seed, scenario, cause);
@@ -83,9 +86,16 @@ function saveRun(scenario: InternalScenario, folder: string): readonly string[] 
 }
 
 /** Formats a failed check with its shrunk scenario, and any other error with the events that preceded it. */
-function formatCause(internalScenario: InternalScenario, cause: unknown): readonly string[] {
+function formatCause(
+  internalScenario: InternalScenario,
+  cause: unknown,
+  shorten: (text: string) => string,
+): readonly string[] {
   if (cause instanceof SweepError)
-    return cause.failures.flatMap((failure) => [toOneLine(failure.why), ...formatCounterexample(failure)]);
+    return cause.failures.flatMap((failure) => [
+      toOneLine(failure.why),
+      ...formatCounterexample(failure, shorten),
+    ]);
   if (cause instanceof CustomProtocolError)
     return [cause.message, ...withHeading(formatLeadUp(internalScenario, MAX_EVENTS, PLAIN))];
   const { message = String(cause) } = (cause ?? {}) as Partial<Error>;
@@ -93,9 +103,9 @@ function formatCause(internalScenario: InternalScenario, cause: unknown): readon
   const detail = cause instanceof TypeError && cause.cause instanceof Error ? `: ${cause.cause.message}` : '';
   const position = findCallerPosition(cause);
   const location = position === undefined ? [] : [`at ${position}`];
-  const events = runsServices(internalScenario)
-    ? formatLastTraffic(internalScenario, PLAIN, message + detail)
-    : formatLastEvents(internalScenario);
+  const events =
+    internalScenario.system?.code?.explainer.formatLeadUp(internalScenario, message + detail) ??
+    formatLastEvents(internalScenario);
   return [message + detail, ...location, ...withHeading(events)];
 }
 

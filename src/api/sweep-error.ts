@@ -2,9 +2,7 @@
 
 import { formatCount } from '../base/lib/words.ts';
 import { maskSecrets } from '../base/os/secrets.ts';
-import { withoutDefaults } from '../runner/open/parse/format-scenario.ts';
 import { wrapText } from '../runner/report/terminal/story.ts';
-import { TESTER_EXTENSION } from '../tester/scenario/extension.ts';
 import type { Scenario } from './scenario.ts';
 
 /** The results of all runs of a sweep. They do not depend on the number of workers. */
@@ -53,11 +51,16 @@ export class SweepError extends Error {
   /** Sorted by severity, then by frequency. */
   readonly failures: readonly SweepFailure[];
 
-  constructor(summary: SweepSummary, failures: readonly SweepFailure[]) {
+  /** @param shorten leaves out of a scenario's text what the message need not show */
+  constructor(
+    summary: SweepSummary,
+    failures: readonly SweepFailure[],
+    shorten: (text: string) => string = String,
+  ) {
     super(
       [
         formatHeadline(summary),
-        ...failures.slice(0, MAX_FAILURES_SHOWN).map(formatFailure),
+        ...failures.slice(0, MAX_FAILURES_SHOWN).map((failure) => formatFailure(failure, shorten)),
         ...formatOmittedFailures(failures),
       ].join('\n\n'),
     );
@@ -83,31 +86,37 @@ function formatOmittedFailures(failures: readonly SweepFailure[]): readonly stri
   return omittedCount > 0 ? [`… and ${formatCount(omittedCount, 'other kind')} of failures`] : [];
 }
 
-function formatFailure(failure: SweepFailure): string {
+function formatFailure(failure: SweepFailure, shorten: (text: string) => string): string {
   const { why, seeds, count: seedCount, command } = failure;
   const seedList = `${seeds.slice(0, MAX_SEEDS_SHOWN).join(', ')}${seedCount > MAX_SEEDS_SHOWN ? ', …' : ''}`;
   return [
     ...wrapText(why, '', '  '),
     ...(seeds.length === 0 ? [] : [`  ${formatCount(seedCount, 'seed')}: ${seedList}`]),
     `  reproduce: ${command}`,
-    ...indent(formatCounterexample(failure), '  '),
+    ...indent(formatCounterexample(failure, shorten), '  '),
   ].join('\n');
 }
 
 /** Formats the smallest scenario that fails in the same way, and its events; empty if none was found. */
-export function formatCounterexample({ text, story }: SweepFailure): readonly string[] {
+export function formatCounterexample(
+  { text, story }: SweepFailure,
+  shorten: (text: string) => string,
+): readonly string[] {
   return [
     ...(text === undefined
       ? []
-      : ['the smallest scenario that fails in the same way:', ...indent(selectRelevantLines(text), '  ')]),
+      : [
+          'the smallest scenario that fails in the same way:',
+          ...indent(selectRelevantLines(shorten(text)), '  '),
+        ]),
     ...(story === undefined ? [] : ['what happens in it:', ...story.split('\n')]),
   ];
 }
 
-/** Returns the lines of a scenario file, without default values and documentation fields. */
+/** Returns the lines of a scenario file, without its documentation fields. */
 function selectRelevantLines(text: string): readonly string[] {
   let isDescriptive = false;
-  return withoutDefaults(text, TESTER_EXTENSION)
+  return text
     .trimEnd()
     .split('\n')
     .filter((line) => {

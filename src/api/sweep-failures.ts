@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { catchError } from '../base/lib/attempt.ts';
 import { runInMacrotask } from '../base/os/run-in-macrotask.ts';
 import { recordRun } from '../runner/explain/recording.ts';
+import { formatLeadUp } from '../runner/report/terminal/lead-up.ts';
 import { PLAIN } from '../runner/report/terminal/paint.ts';
 import { parseFingerprint } from '../runner/run/failure-identity.ts';
 import { simulate } from '../runner/run/simulate.ts';
@@ -11,7 +12,6 @@ import type { FailureGroup, TestcaseSummary } from '../runner/search/sweep/summa
 import { isGoal } from '../scenario/goal.ts';
 import { readYaml } from '../scenario/yaml/yaml-text.ts';
 import { CustomProtocolError } from '../systems/sandbox/custom-protocol-error.ts';
-import { formatLeadUp } from '../tester/services/report/lead-up.ts';
 import { formatFailureEvents } from './explain.ts';
 import { DEFAULT_FILE_NAME, type OpenedScenario, openScenario } from './open.ts';
 import type { Scenario } from './scenario.ts';
@@ -65,7 +65,7 @@ function describeGroup(
   const [seed = 0] = seeds;
   const shrunk = shrunkYaml === undefined ? undefined : parseScenarioText(shrunkYaml, opened);
   const why = describeReason(opened, seed, fingerprint);
-  const story = shrunk && describeEvents(shrunk, opened.folder, parseFingerprint(fingerprint).checker);
+  const story = shrunk && describeEvents(shrunk, opened, parseFingerprint(fingerprint).checker);
   return { why, seeds, count, command: opened.commandFor(seed), shrunk, text: shrunkYaml, story };
 }
 
@@ -82,8 +82,12 @@ function describeIdleCheck(
 }
 
 /** Runs a shrunk scenario, and formats the events that lead to its failure or to its protocol's error. */
-function describeEvents(shrunkScenario: Scenario, folder: string, checker: string): string | undefined {
-  const { testcase } = openScenario(shrunkScenario, folder);
+function describeEvents(
+  shrunkScenario: Scenario,
+  { folder, loader }: OpenedScenario,
+  checker: string,
+): string | undefined {
+  const { testcase } = openScenario(shrunkScenario, folder, loader);
   const scenario = testcase.build(testcase.seed);
   try {
     const recording = recordRun(scenario);

@@ -1,13 +1,15 @@
 /** Implements the library's `sweep`: runs one scenario under many seeds. */
+
 import { availableParallelism } from 'node:os';
 import { must } from '../base/lib/assert.ts';
 import { MAX_DURATION_MS, parseDuration } from '../base/os/parse-number.ts';
 import { sweepAndShrink } from '../runner/drive/sweep-and-shrink.ts';
+import type { Loader } from '../runner/open/load.ts';
+import { withoutDefaults } from '../runner/open/parse/format-scenario.ts';
 import { simulate } from '../runner/run/simulate.ts';
 import { defaultSeeds, MAX_WORKERS } from '../runner/search/sweep/bounds.ts';
 import { formatRepeatWarning } from '../runner/search/sweep/summary.ts';
 import { CustomProtocolError } from '../systems/sandbox/custom-protocol-error.ts';
-import { measureBaselines } from '../tester/workers/measure-baselines.ts';
 import { checkDeterministic } from './in-process-protocol.ts';
 import { type OpenedScenario, openScenario, type ScenarioSource } from './open.ts';
 import { parseSeeds, rejectUnknownOptions, requireInteger, resolveFolder } from './options.ts';
@@ -52,7 +54,11 @@ const KNOWN_OPTIONS: Readonly<Record<keyof SweepOptions, true>> = {
 };
 
 /** @throws SweepError if a run did not pass, a check had nothing to judge, or no run finished in time */
-export async function sweepScenario(source: ScenarioSource, options: SweepOptions): Promise<SweepSummary> {
+export async function sweepScenario(
+  source: ScenarioSource,
+  options: SweepOptions,
+  loader: Loader,
+): Promise<SweepSummary> {
   const {
     signal,
     onProgress = () => {},
@@ -65,10 +71,10 @@ export async function sweepScenario(source: ScenarioSource, options: SweepOption
   requireInteger('timeout', timeout, 1, MAX_DURATION_MS);
   const timeLimitMs = parseTimeLimit(options);
   const seeds = parseSeeds(options.seeds) ?? defaultSeeds(timeLimitMs);
-  const opened = openScenario(source, resolveFolder(options));
+  const opened = openScenario(source, resolveFolder(options), loader);
   const { testcase, inProcessProtocol } = opened;
   if (inProcessProtocol !== undefined) requireDeterministic(opened, seeds.from);
-  const predecessor = await measureBaselines([testcase], { stderr: 'ignore', signal });
+  const predecessor = await loader.measureBaselines?.([testcase], { stderr: 'ignore', signal });
 
   const { summary: swept, shrunk } = await sweepAndShrink({
     testcases: [testcase],
@@ -96,7 +102,8 @@ export async function sweepScenario(source: ScenarioSource, options: SweepOption
   const summary: SweepSummary = { title, runs, failed: runs - held, ended, digest };
   const failures = await describeFailures(opened, testcaseSummary, shrunk);
   signal?.throwIfAborted();
-  if (failures.length > 0 || runs === 0) throw new SweepError(summary, failures);
+  if (failures.length > 0 || runs === 0)
+    throw new SweepError(summary, failures, (text) => withoutDefaults(text, loader.extension));
   return summary;
 }
 

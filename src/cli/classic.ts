@@ -47,7 +47,8 @@ function runOne(testcase: Testcase, seed: number, command: string, paint: Paint)
   // 3. Simulate it. A log can be larger than memory, so its lines go to the folder and to the grader as they come.
   const folder = join(DEFAULT_OUT, testcase.name, `${seed}`);
   const printer = new RunPrinter(testcase, scenario, (lines) => out.lines(lines), paint);
-  const result = printer.printDuring((listeners) => runPlan({ testcase, scenario, folder, ...listeners }));
+  printer.printHead();
+  const result = printer.printActs((onRareEvent) => runPlan({ testcase, scenario, folder, onRareEvent }));
 
   // 4. Write the logs to the working directory.
   const copiedLogs = copyLogs(folder);

@@ -1,24 +1,5 @@
 /** Helpers for declaring commands and their flags. */
-import type { ArgumentsCamelCase, Argv } from 'yargs';
-import type { ExitStatus } from '../base/os/exit-status.ts';
-
-/** Flags that every command takes. */
-export interface GlobalFlags {
-  color: boolean | undefined;
-}
-
-/** A CLI command: its yargs declaration and its handler. */
-export interface Command<Flags = never> {
-  /** The name and positional arguments, such as `explain [run]`. */
-  readonly command: string;
-  /** One line for `--help`; false hides the command. */
-  readonly describe: string | false;
-  /** Commands that are named after this one, as in `store put`. */
-  readonly subcommands?: readonly Command[];
-  readonly builder?: (parser: Argv<GlobalFlags>) => Argv<Flags>;
-  /** The handler. It should import its modules dynamically, so that other commands need not load them. */
-  readonly run: (flags: ArgumentsCamelCase<Flags>) => Promise<ExitStatus>;
-}
+import type { Command, GlobalFlags } from './product.ts';
 
 /** Commands that help lists under one title. */
 export interface CommandGroup {

@@ -1,6 +1,7 @@
 /** The parts of the help pages that yargs does not write. yargs replaces `$0` with the program's name. */
 import { basename } from 'node:path';
-import { type Command, type CommandGroup, getCommandName } from './flags.ts';
+import { type CommandGroup, getCommandName } from './flags.ts';
+import type { Command } from './product.ts';
 
 /** The width of all help pages. */
 export const HELP_COLUMNS = 80;

@@ -1,13 +1,13 @@
 import { catchError } from '../base/lib/attempt.ts';
 import { joinWithAnd } from '../base/lib/words.ts';
+import type { Loader } from '../runner/open/load.ts';
 import { SETTING_NAMES } from '../runner/open/parse/scenario-file.ts';
 import type { Testcase } from '../runner/open/testcase.ts';
 import { ScenarioError } from '../scenario/scenario-error.ts';
 import { resolveSettings } from '../store/node/profiles.ts';
-import { loadTestcase } from '../tester/load.ts';
 
 /** Lists the settings that `--loss` or `--set` has changed although no flag names them, and the flags that undo that. */
-export function formatSideEffects(varied: Testcase): string | undefined {
+export function formatSideEffects(varied: Testcase, { loadTestcase }: Loader): string | undefined {
   const plain = catchError(ScenarioError, () => loadTestcase(varied.file));
   // The file may need a setting that a flag gives.
   if (plain instanceof ScenarioError) return undefined;

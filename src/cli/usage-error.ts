@@ -1,5 +1,7 @@
 import { findSimilarName } from '../base/lib/similar-name.ts';
 import { formatCount } from '../base/lib/words.ts';
+import { applicationCommand } from '../base/os/home.ts';
+import { badUsage, type UserError } from '../base/os/user-error.ts';
 import { SCENARIO_NAMES } from '../runner/run/variation.ts';
 import { CLASSIC } from '../store/node/profiles.ts';
 import { hasCredentials } from './credentials.ts';
@@ -82,4 +84,13 @@ function findOtherWay(name: string, flags: readonly string[]): string | undefine
 function listFlagNames(arg: string): readonly (string | undefined)[] {
   const [, name] = /^--?([^=]+)/.exec(arg) ?? [];
   return name === undefined ? [] : [name, name.replace(/^no-/, '')];
+}
+
+/** Creates the error for a word after `store` that is missing, or is none of its commands. */
+export function createStoreUsageError(name: string | undefined, names: readonly string[]): UserError {
+  const helpHint = `for help: ${applicationCommand()} store --help`;
+  if (name === undefined) return badUsage(`store needs a command, such as cluster, get or put; ${helpHint}`);
+  const suggestion = findSimilarName(name, names);
+  const hint = suggestion === undefined ? '' : ` (did you mean ${suggestion}?)`;
+  return badUsage(`store has no command called ${name}${hint}; ${helpHint}`);
 }

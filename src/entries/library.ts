@@ -7,8 +7,12 @@ import { type SimulateOptions, simulateSeeds } from '../api/simulate.ts';
 import type { SimulatedWorld } from '../api/simulated-world.ts';
 import { type SweepOptions, sweepScenario } from '../api/sweep.ts';
 import type { SweepSummary } from '../api/sweep-error.ts';
+import type { TestParts } from '../api/test-parts.ts';
 import { throwMasked } from '../base/os/secrets.ts';
-import { type RaceOptions, type RaceSummary, raceScenario } from '../tester/api/race.ts';
+import { COURSE_PARTS } from '../course/solution-testcase.ts';
+import { createLoader } from '../runner/open/load.ts';
+import { TESTER_TEST_PARTS } from '../tester/api/test-parts.ts';
+import { TESTER_PARTS } from '../tester/load.ts';
 
 export { always, eventually, settles, sometimes } from '../api/assertions.ts';
 export type { ScenarioSource } from '../api/open.ts';
@@ -82,36 +86,16 @@ export type { Json } from '../base/lib/json.ts';
 export type { EventType, HistoryEvent, ProcessName } from '../check/history/event.ts';
 export type { Verb } from '../check/history/verb.ts';
 export type { Answer, ClientRequest, Handlers, NodeContext } from '../scenario/protocol.ts';
-export type { RaceOptions, RaceSummary } from '../tester/api/race.ts';
-export type {
-  RaceActor,
-  RaceCast,
-  RaceSchedule,
-  RaceStart,
-  RaceStep,
-} from '../tester/plan/race-schedule.ts';
-export type { Difference } from '../tester/race/check/differences.ts';
-export type { RaceResult } from '../tester/race/find-races.ts';
-export type {
-  CutPlan,
-  PairPlan,
-  RaceFinding,
-  RaceOutcome,
-  RaceStatement,
-  TrialPlan,
-} from '../tester/race/finding.ts';
-export type { RaceCoverage } from '../tester/race/search/coverage.ts';
-export type { RaceGroup } from '../tester/race/search/finding-groups.ts';
-export type { RaceDepth, RaceDropReason } from '../tester/race/strategies/strategy.ts';
-export type {
-  Adapter,
-  AdapterArgs,
-  AdapterContext,
-  AdapterOperation,
-  AdapterResult,
-  AdapterStep,
-  AdapterWrite,
-} from '../tester/services/node/workload/adapter.ts';
+
+export * from '../tester/library.ts';
+
+const LOADER = createLoader({
+  ...COURSE_PARTS,
+  ...TESTER_PARTS,
+});
+const [TEST_PARTS] = Object.values<TestParts>({
+  TESTER_TEST_PARTS,
+});
 
 /**
  * Runs a scenario once and checks it.
@@ -123,7 +107,7 @@ export type {
  * @throws if the scenario is invalid; the message gives the file, line and column, or the field
  */
 export function run(source: ScenarioSource, options: RunOptions = {}): Promise<RunResult> {
-  return runScenario(source, options).catch(throwMasked);
+  return runScenario(source, options, LOADER).catch(throwMasked);
 }
 
 /**
@@ -134,18 +118,7 @@ export function run(source: ScenarioSource, options: RunOptions = {}): Promise<R
  * @throws SweepError if any run did not pass; it lists the failures, the first few shrunk to small scenarios
  */
 export function sweep(source: ScenarioSource, options: SweepOptions = {}): Promise<SweepSummary> {
-  return sweepScenario(source, options).catch(throwMasked);
-}
-
-/**
- * Finds races and crash bugs in the application of a scenario, from the requests of its clients.
- *
- * @example
- * const result = await race('orrery.yaml');
- * assert.ok(result.passed, result.explain());
- */
-export function race(source: ScenarioSource, options: RaceOptions = {}): Promise<RaceSummary> {
-  return raceScenario(source, options).catch(throwMasked);
+  return sweepScenario(source, options, LOADER).catch(throwMasked);
 }
 
 /**
@@ -163,5 +136,5 @@ export function simulate(
   options: SimulateOptions,
   testFunction: (world: SimulatedWorld) => unknown,
 ): Promise<{ readonly runs: number }> {
-  return simulateSeeds(options, testFunction).catch(throwMasked);
+  return simulateSeeds(options, testFunction, LOADER, TEST_PARTS).catch(throwMasked);
 }

@@ -10,7 +10,7 @@ const bundle = Number.parseInt(process.versions.node, 10) < 26 ? './older-node.c
 export const {
   always,
   eventually,
-  race,
+  race, // of the tester
   run,
   settles,
   simulate,

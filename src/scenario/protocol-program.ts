@@ -1,5 +1,4 @@
 import type { Handlers, NodeContext } from './protocol.ts';
-import type { ProgramRunner } from './stepped-program.ts';
 
 /** The object `settings` that an own node exports, or some of its values. */
 export type NodeSettings = Readonly<Record<string, unknown>>;
@@ -14,13 +13,13 @@ export interface CustomProtocol {
   readonly env?: Readonly<Record<string, string>>;
   /** 1 if the nodes of the external program count from n1. By default they count from n0. */
   readonly firstNode?: number | undefined;
-  /** Launches the external program. Attached just before the run; not part of the scenario file. */
-  readonly runner?: ProgramRunner;
   /** Set by `--protocol`, with the values of `--set`. `file` then counts from the working directory. */
   readonly ownNode?: {
     readonly settings: NodeSettings;
     /** Set for a solution of the course, which writes its own lines of `dbg.log`. */
     readonly isSolution?: boolean;
+    /** The kinds of its messages, if they are known before the run. */
+    readonly packetKinds?: readonly string[];
   };
   /** The loaded code of `file`. Attached just before the run; not part of the scenario file. */
   readonly program?: LoadedCode;

@@ -1,19 +1,27 @@
-/** The loader of all entries: the runner's own, together with services and real programs. */
+/** What the tester adds to the loader: services, real programs and baselines. */
 
 import { dirname, resolve } from 'node:path';
 import { badInput } from '../base/os/user-error.ts';
 import type { ExternalSystem, SystemCode } from '../runner/external-system.ts';
+import type { LoaderParts } from '../runner/open/load.ts';
 import { createLoader, createTestcase, type HostedCode, loadProtocol } from '../runner/open/load.ts';
 import type { ParsedTestcase } from '../runner/open/parse/testcase.ts';
+import { readTestcase } from '../runner/open/parse/testcase.ts';
 import type { Testcase, TestcaseText } from '../runner/open/testcase.ts';
+import type { RunRequest } from '../runner/report/session/simulator.ts';
+import { PLAIN } from '../runner/report/terminal/paint.ts';
 import type { NewRun } from '../runner/run/system.ts';
 import type { ProtocolProgram } from '../scenario/protocol-program.ts';
+import type { Scenario } from '../scenario/scenario.ts';
 import { ProgramError } from '../systems/process/program-error.ts';
+import { withRunner } from './maelstrom/maelstrom-hosting.ts';
 import { Interpreter } from './nemesis/interpreter.ts';
 import { findScripts } from './plan/scenario.ts';
 import { SERVICES, TESTER_EXTENSION } from './scenario/extension.ts';
-import { readScenarioFile } from './scenario/read.ts';
+import { type ParsedScenarioFile, readScenarioFile } from './scenario/read.ts';
+import { BASELINE_SEED, measureBaseline } from './services/baseline/measure-baseline.ts';
 import { SERVICES_EXPLAINER } from './services/explain/explainer.ts';
+import type { ServicesStory } from './services/explain/tell-services.ts';
 import { hostServices } from './services/host-services.ts';
 import type { KernelNode } from './services/hosting/kernel-node.ts';
 import type { ServicesCode } from './services/hosting/services-code.ts';
@@ -21,18 +29,34 @@ import { bundleServices, loadServices } from './services/load/load.ts';
 import { type UnmeasuredTestcase, withMeasurement } from './services/load/measured-testcase.ts';
 import { CommandRunner } from './services/native/program-runner.ts';
 import { HostLogFiles } from './services/report/host-log-files.ts';
+import { formatLastTraffic, formatTrafficStory } from './services/report/traffic-story.ts';
 import { SERVICES_SHRINKING } from './services/shrinking.ts';
+import { measureBaselines } from './workers/measure-baselines.ts';
+import { hashPrograms } from './workers/project-files.ts';
 
-export const { loadTestcases, loadTestcase, prepareTestcase } = createLoader(
-  TESTER_EXTENSION,
+export const TESTER_PARTS: LoaderParts = {
+  extension: TESTER_EXTENSION,
   prepareScenario,
-);
+  measureBaselines,
+  buildMeasured,
+};
+
+export const TESTER_LOADER = createLoader(TESTER_PARTS);
+export const { loadTestcase, prepareTestcase } = TESTER_LOADER;
+
+function buildMeasured({ file, text, seed }: RunRequest, attach: HostedCode['attach']): Scenario | undefined {
+  const { build, baselineNeeds }: ParsedScenarioFile = readTestcase(text, file, readScenarioFile);
+  return baselineNeeds && attach(build(seed, measureBaseline(attach(build(BASELINE_SEED)), baselineNeeds)));
+}
 
 function prepareScenario(source: TestcaseText, inProcessProtocol?: ProtocolProgram): Testcase {
   const parsed = readScenarioFile(source.text, source.file);
   const code = loadPrograms(parsed, source) ?? loadProtocol(parsed, source, inProcessProtocol);
-  const testcase = createTestcase(source, parsed, code);
-  if (code === undefined) return testcase;
+  const plain = createTestcase(source, parsed, code);
+  if (code === undefined) return plain;
+  const hashProject =
+    (parsed.services ?? parsed.command) ? () => hashPrograms(parsed, plain.source) : undefined;
+  const testcase = { ...plain, hashProject };
   const build: UnmeasuredTestcase['build'] = (...values) => code.attach(parsed.build(...values));
   if (parsed.baselineNeeds) return withMeasurement({ ...testcase, build }, parsed.baselineNeeds);
   return { ...testcase, buildWith: (seed, choice) => build(seed, undefined, choice) };
@@ -41,9 +65,7 @@ function prepareScenario(source: TestcaseText, inProcessProtocol?: ProtocolProgr
 function loadPrograms({ services, command }: ParsedTestcase, source: TestcaseText): HostedCode | undefined {
   if (command !== undefined) {
     const runner = openRunner(command, source.file);
-    return {
-      attach: (scenario) => ({ ...scenario, protocol: { file: command, runner, ...scenario.protocol } }),
-    };
+    return { attach: (scenario) => withRunner(scenario, command, runner) };
   }
   if (services === undefined) return undefined;
   const bundle = source.program ?? bundleServices(source.file, services);
@@ -59,7 +81,11 @@ export function loadServicesSystem(bundle: string): ExternalSystem {
     createHosting: (run: NewRun<KernelNode>) => hostServices(run.scenario.system?.code as typeof code, run),
     createImproviser: (scenario, { masks }) => findScripts(scenario) && new Interpreter(scenario, masks),
     openHostLogs: (folder, scenario) => new HostLogFiles(folder, scenario),
-    explainer: SERVICES_EXPLAINER,
+    explainer: {
+      ...SERVICES_EXPLAINER,
+      formatColumns: ({ traffic }: ServicesStory) => traffic && formatTrafficStory(traffic, PLAIN),
+      formatLeadUp: (scenario, testError) => formatLastTraffic(scenario, PLAIN, testError),
+    },
     shrinking: SERVICES_SHRINKING,
   };
   return { ...SERVICES, code };

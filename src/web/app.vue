@@ -30,9 +30,8 @@ const PANELS = {
 };
 const LessonGuide = defineAsyncComponent(() => import('./lessons/lesson-guide.vue'));
 
-const simulator = new SimulatorThreads(
-  () => new Worker(new URL('../entries/pages/simulator.worker.ts', import.meta.url), { type: 'module' }),
-);
+const props = defineProps<{ startWorker: () => Worker }>();
+const simulator = new SimulatorThreads(props.startWorker);
 const player = new Player(simulator);
 provide(PLAYER, player);
 useClock(player);

@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { runAndJudge } from '../../src/runner/run/judge-run.ts';
+import { withRunner } from '../../src/tester/maelstrom/maelstrom-hosting.ts';
 import { readScenarioFile } from '../../src/tester/scenario/read.ts';
 import { findTracer } from '../../src/tester/services/native/find-tracer.ts';
 import { CommandRunner } from '../../src/tester/services/native/program-runner.ts';
@@ -38,10 +39,7 @@ function broadcast(folder: string): void {
   };
   const scenario = readScenarioFile(JSON.stringify(file), 'broadcast.json').build(1);
   const runner = new CommandRunner(command, folder);
-  const { judged } = runAndJudge({
-    ...scenario,
-    protocol: { file: command, speaks: 'maelstrom', ...scenario.protocol, runner },
-  });
+  const { judged } = runAndJudge(withRunner(scenario, command, runner));
   const wrong = judged.rows.filter(({ met }) => !met);
   if (wrong.length > 0) throw new Error(wrong.map(({ checker, seen }) => `${checker}: ${seen}`).join('; '));
 }

@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { runAndJudge } from '../../src/runner/run/judge-run.ts';
+import { withRunner } from '../../src/tester/maelstrom/maelstrom-hosting.ts';
 import { readScenarioFile } from '../../src/tester/scenario/read.ts';
 import { findTracer } from '../../src/tester/services/native/find-tracer.ts';
 import { CommandRunner } from '../../src/tester/services/native/program-runner.ts';
@@ -42,5 +43,5 @@ function play(command: string, seed: number): void {
   };
   const scenario = readScenarioFile(JSON.stringify(file), 'starts.json').build(seed);
   const runner = new CommandRunner(words, PROGRAMS);
-  runAndJudge({ ...scenario, protocol: { file: words, speaks: 'maelstrom', ...scenario.protocol, runner } });
+  runAndJudge(withRunner(scenario, words, runner));
 }

@@ -1,19 +1,22 @@
-import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import test from 'ava';
 import ts from 'typescript';
 import { must } from '../../src/base/lib/assert.ts';
 import { compareText } from '../../src/base/lib/order.ts';
+import { TYPES } from '../../src/entries/bundles.mjs';
 import { repositoryRoot } from '../tidy/repository.ts';
 import { typeErrorsIn } from './typed-project.ts';
 
-const PACK_FOLDER = join(repositoryRoot, 'src/api/pack');
-const { entries } = JSON.parse(readFileSync(join(PACK_FOLDER, 'types.json'), 'utf8')) as {
-  readonly entries: readonly { readonly filePath: string; readonly outFile: string }[];
-};
+const DIST = join(repositoryRoot, 'dist');
+const entries = Object.entries(TYPES).map(([outFile, path]) => ({ outFile, filePath: `types/${path}.d.ts` }));
 
 function exportedNames(path: string): readonly string[] {
-  const program = ts.createProgram([path], { noResolve: true, noLib: true, types: [] });
+  const program = ts.createProgram([path], {
+    allowImportingTsExtensions: true,
+    module: ts.ModuleKind.NodeNext,
+    noLib: true,
+    types: [],
+  });
   const checker = program.getTypeChecker();
   const module = must(
     checker.getSymbolAtLocation(must(program.getSourceFile(path), path)),
@@ -29,16 +32,14 @@ function exportedNames(path: string): readonly string[] {
 for (const { filePath, outFile } of entries)
   test(`${basename(outFile)} exports only what its entry exports by name`, (t) => {
     t.deepEqual(
-      exportedNames(join(PACK_FOLDER, outFile)),
-      exportedNames(join(PACK_FOLDER, filePath)),
+      exportedNames(join(DIST, outFile)),
+      exportedNames(join(DIST, filePath)),
       'a type has become public: stop referring to it from public types, or export it from the entry',
     );
   });
 
 test('the declarations of all entries compile', async (t) => {
-  const program = entries.map(
-    ({ outFile }) => `import '${join(PACK_FOLDER, outFile).replace('.d.cts', '.cjs')}';`,
-  );
+  const program = entries.map(({ outFile }) => `import '${join(DIST, outFile).replace('.d.cts', '.cjs')}';`);
   t.is(await typeErrorsIn(t, { 'entries.ts': program.join('\n') }), '');
 });
 

@@ -8,7 +8,7 @@ import { markViolations } from '../../src/web/findings/finding-events.ts';
 import { EventTimes } from '../../src/web/world/event-times.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 
-const session = new Session(buildRequested);
+const session = new Session((request) => buildRequested(request));
 
 function opened(file: string, changes: Parameters<Session['open']>[0]['changes'] = []) {
   const text = readFileSync(join(repositoryRoot, 'testcases', file), 'utf8');

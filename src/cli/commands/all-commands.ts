@@ -1,13 +1,8 @@
 /** The commands of the program, in the groups and the order in which help lists them. */
 
 import { isCheckout } from '../../base/os/home.ts';
-import { printIncidentCommand } from '../../cluster/cli/commands/print-incident.ts';
-import { STORE_GROUP, storeCommand } from '../../cluster/cli/commands/store.ts';
-import { flowCommand } from '../../tester/cli/commands/flow.ts';
-import { initCommand } from '../../tester/cli/commands/init.ts';
-import { maelstromCommand } from '../../tester/cli/commands/maelstrom.ts';
-import { raceCommand } from '../../tester/cli/commands/race.ts';
-import type { Command, CommandGroup } from '../flags.ts';
+import { type CommandGroup, getCommandName } from '../flags.ts';
+import type { Command, Product } from '../product.ts';
 import { checkCommand } from './check.ts';
 import { examplesCommand } from './examples.ts';
 import { explainCommand } from './explain.ts';
@@ -23,40 +18,48 @@ import { sweepCommand } from './sweep.ts';
 import { observeRunCommand, verifyCommand } from './verify.ts';
 import { workerCommand } from './worker.ts';
 
-/** The groups of `--help`, which must fit 50 lines. */
-export const FIRST_PAGE_GROUPS: readonly CommandGroup[] = [
-  {
-    title: 'Run and test',
-    commands: [
+export interface Commands {
+  /** The groups of `--help`, which must fit 50 lines. */
+  readonly firstPage: readonly CommandGroup[];
+  readonly groups: readonly CommandGroup[];
+  /** Those that the program starts for itself. No help lists them. */
+  readonly internal: readonly Command[];
+}
+
+export async function listCommands(products: readonly Product[]): Promise<Commands> {
+  const added = (await Promise.all(products.map(({ listCommands }) => listCommands?.() ?? []))).flat();
+  const withFollowers = (command: Command): readonly Command[] => [
+    command,
+    ...added.filter(({ follows }) => follows === getCommandName(command)).flatMap(withFollowers),
+  ];
+  const group = (title: string, ...commands: readonly Command[]): CommandGroup => ({
+    title,
+    commands: commands.flatMap(withFollowers),
+  });
+  const help = createHelpCommand(() => groups.filter((one) => one !== checkout || isCheckout()));
+  const firstPage = [
+    group(
+      'Run and test',
       runCommand,
       playCommand,
       gradeCommand,
       sweepCommand,
-      initCommand,
-      flowCommand,
-      raceCommand,
       exploreCommand,
       verifyCommand,
       checkCommand,
-      maelstromCommand,
       workerCommand,
-    ],
-  },
-  { title: 'Examine a run', commands: [explainCommand, shrinkCommand, replayCommand] },
-  {
-    title: 'More',
-    commands: [examplesCommand, schemaCommand, storeCommand, createHelpCommand(listUsableGroups)],
-  },
-];
-
-const CHECKOUT_GROUP: CommandGroup = { title: 'In a checkout only', commands: [mutantsCommand] };
-
-export const ALL_GROUPS: readonly CommandGroup[] = [...FIRST_PAGE_GROUPS, STORE_GROUP, CHECKOUT_GROUP];
-
-/** Returns the groups of `help --all`. */
-function listUsableGroups(): readonly CommandGroup[] {
-  return ALL_GROUPS.filter((group) => group !== CHECKOUT_GROUP || isCheckout());
+    ),
+    group('Examine a run', explainCommand, shrinkCommand, replayCommand),
+    group('More', examplesCommand, schemaCommand, help),
+  ];
+  const nested = added.flatMap(({ command, subcommands }) =>
+    subcommands ? [{ title: 'Key-value store', parent: command, commands: subcommands }] : [],
+  );
+  const checkout = group('In a checkout only', mutantsCommand);
+  const groups: readonly CommandGroup[] = [...firstPage, ...nested, checkout];
+  return {
+    firstPage,
+    groups,
+    internal: [observeRunCommand, ...added.filter(({ follows }) => follows === undefined)],
+  };
 }
-
-/** Commands that the program starts for itself. No help lists them. */
-export const INTERNAL_COMMANDS: readonly Command[] = [printIncidentCommand, observeRunCommand];

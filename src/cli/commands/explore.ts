@@ -1,4 +1,5 @@
 import { parseDuration, parseInteger } from '../../base/os/parse-number.ts';
+import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
 import { badUsage } from '../../base/os/user-error.ts';
 import {
   acceptedFlag,
@@ -12,6 +13,8 @@ import {
   textFlagWithDefault,
 } from '../flags.ts';
 import { parseSeed, parseWorkerCount } from '../parse-number.ts';
+import { findOwnCommands, openLoader } from '../product.ts';
+import type { RunFlags } from '../run/run-testcases.ts';
 
 const MAX_DEVIATIONS = 10;
 const MAX_TICKS = 100_000_000;
@@ -57,7 +60,7 @@ export const exploreCommand = defineCommand({
           ['explore lock.yaml --deviations 3 --late 20', 'try three, each at most 20 ticks late'],
         ),
       ),
-  run: async ({ testcase, deviations, late, from, runs, seed, out, time, workers, ...flags }) => {
+  run: async ({ testcase, deviations, late, from, runs, seed, out, time, workers, ...flags }, products) => {
     if (testcase === undefined) throw badUsage('missing argument: a scenario file');
     const options = {
       ...flags,
@@ -77,8 +80,12 @@ export const exploreCommand = defineCommand({
       workers: parseWorkerCount(workers, flags.queue),
       ignoresStatus: flags.ignoreStatus,
       outFolder: out,
+      runFiles: async (runFlags: RunFlags) => (await import('../run-files.ts')).runFiles(runFlags, products),
     };
-    const { explore } = await import('../explore/explore.ts');
-    return explore(options);
+    const [{ openRun }, loader] = [await import('../open-run.ts'), await openLoader(products)];
+    // Outside a promise callback, a baseline is measured in this process, whose snapshots then serve the search.
+    const run = await runInMacrotask(() => openRun(loader, { target: testcase, seed: options.seed }));
+    const own = await findOwnCommands(products, run.scenario);
+    return (own.explore ?? (await import('../explore/explore.ts')).explore)(run, options);
   },
 });

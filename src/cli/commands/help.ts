@@ -6,6 +6,7 @@ import { wrapLines } from '../../runner/report/terminal/wrap.ts';
 import { type CommandGroup, defineCommand, formatExamples, getCommandName, switchFlag } from '../flags.ts';
 import { formatGroups, HELP_COLUMNS } from '../help-text.ts';
 import { out } from '../output.ts';
+import { openLoader, type Product } from '../product.ts';
 
 const TOPICS = ['scenario', 'all'];
 
@@ -29,8 +30,8 @@ export const createHelpCommand = (getGroups: () => readonly CommandGroup[]) =>
             ['schema > scenario.schema.json', 'let an editor check scenario files while you write'],
           ),
         ),
-    run: async ({ topic = '', json }) => {
-      if (topic === 'scenario') return printScenarioFormat({ json });
+    run: async ({ topic = '', json }, products) => {
+      if (topic === 'scenario') return printScenarioFormat(products, { json });
       if (topic !== 'all') {
         const commandNames = getGroups().flatMap(({ commands }) => commands.map(getCommandName));
         const suggestion = findSimilarName(topic, [...TOPICS, ...commandNames]);
@@ -51,13 +52,16 @@ export const schemaCommand = defineCommand({
   describe: 'print the JSON Schema of scenario files, for editors',
   builder: (parser) =>
     parser.epilogue(formatExamples(['schema > scenario.schema.json', 'save it where an editor finds it'])),
-  run: () => printScenarioFormat({ json: true }),
+  run: (_, products) => printScenarioFormat(products, { json: true }),
 });
 
-async function printScenarioFormat({ json }: { readonly json: boolean }): Promise<ExitStatus> {
+async function printScenarioFormat(
+  products: readonly Product[],
+  { json }: { readonly json: boolean },
+): Promise<ExitStatus> {
   const { formatScenarioHelp, scenarioJsonSchema } = await import('../../runner/open/parse/scenario-help.ts');
-  const { TESTER_FIELDS } = await import('../../tester/scenario/file/tester-fields.ts');
-  if (json) out.json(scenarioJsonSchema(TESTER_FIELDS));
-  else out.write(wrapLines(formatScenarioHelp(TESTER_FIELDS), HELP_COLUMNS));
+  const fields = (await openLoader(products)).extension?.extendSchema({}).fields;
+  if (json) out.json(scenarioJsonSchema(fields));
+  else out.write(wrapLines(formatScenarioHelp(fields), HELP_COLUMNS));
   return EXIT.ok;
 }

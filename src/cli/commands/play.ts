@@ -11,6 +11,7 @@ import {
 import { parseSeed } from '../parse-number.ts';
 import { parseVariation } from '../parse-set.ts';
 import { parseChanges } from '../play/parse-changes.ts';
+import { claimRun } from '../product.ts';
 
 const MAX_PORT = 65_535;
 
@@ -34,15 +35,15 @@ export const playCommand = defineCommand({
           ['play out/read/1', 'watch a saved run, and check that it reproduces'],
         ),
       ),
-  run: async ({ run, seed, loss, set, protocol, change, port }) => {
+  run: async ({ run, seed, loss, set, protocol, change, port }, products) => {
     const options = {
-      target: run,
       ...parseVariation(loss, set, protocol),
       seed: seed === undefined ? undefined : parseSeed(seed),
       changes: change === undefined ? [] : parseChanges(change),
       port: parseInteger(port, '--port', 0, MAX_PORT),
     };
-    const { playInBrowser } = await import('../play/play-in-browser.ts');
-    return playInBrowser(options);
+    const [opened, own] = run === undefined ? [] : await claimRun(products, { ...options, target: run });
+    if (opened && own?.play) return own.play(opened, options);
+    return (await import('../play/play-in-browser.ts')).playInBrowser(opened, options);
   },
 });

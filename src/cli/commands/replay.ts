@@ -11,6 +11,8 @@ import {
 } from '../flags.ts';
 import { parseSeed } from '../parse-number.ts';
 import { parseVariation } from '../parse-set.ts';
+import { askProducts, claimRun } from '../product.ts';
+import type { ReplayOptions } from '../replay/replay.ts';
 
 const MAX_STEP = 10_000;
 
@@ -45,41 +47,33 @@ export const replayCommand = defineCommand({
           ['replay n3.1.rec --node n3', 'replay what a real node recorded'],
         ),
       ),
-  run: async ({
-    run,
-    seed,
-    loss,
-    set,
-    protocol,
-    from,
-    until,
-    node,
-    kind,
-    key,
-    color,
-    step,
-    checker,
-    exec,
-    save,
-  }) => {
+  run: async ({ run, seed, loss, set, protocol, from, until, kind, step, ...others }, products) => {
     if (run === undefined)
       throw badUsage('missing argument: the folder of a run, a testcase file, or a flight record');
     const parseTick = (text: string, flag: string) => parseInteger(text, flag, 0, Number.MAX_SAFE_INTEGER);
-    const { replay } = await import('../replay/replay.ts');
-    return replay({
+    const options = {
+      ...others,
       target: run,
       ...parseVariation(loss, set, protocol),
       seed: seed === undefined ? undefined : parseSeed(seed),
       from: parseTick(from, '--from'),
       until: until === undefined ? undefined : parseTick(until, '--until'),
       step: step === undefined ? undefined : parseInteger(step, '--step', 1, MAX_STEP),
-      checker,
-      exec,
-      save,
-      node,
       kinds: kind?.split(','),
-      key,
-      color,
-    });
+    };
+    checkFilters(options);
+    const status = await askProducts(products, ({ replay }) => replay?.(options));
+    if (status !== undefined) return status;
+    const [opened, own] = await claimRun(products, options);
+    return (own.replay ?? (await import('../replay/replay.ts')).replay)(opened, options);
   },
 });
+
+function checkFilters({ from, until, step, checker }: ReplayOptions): void {
+  if (step !== undefined && until !== undefined)
+    throw badUsage('--step and --until both name a moment; give only one of them');
+  if (step === undefined && checker !== undefined)
+    throw badUsage('--checker chooses the story for --step; add --step, or leave it out');
+  if (until !== undefined && until < from)
+    throw badUsage(`--until is ${until}; it must be at least --from (${from})`);
+}

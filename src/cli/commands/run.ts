@@ -16,6 +16,7 @@ import {
 } from '../flags.ts';
 import { parseSeed } from '../parse-number.ts';
 import { parseVariation } from '../parse-set.ts';
+import { askProducts } from '../product.ts';
 
 /** The default command: simulates and checks testcases. `--live` runs them on real processes too. */
 export const runCommand = defineCommand({
@@ -43,52 +44,21 @@ export const runCommand = defineCommand({
       .option('debug', { ...textFlag('open a solution in gdb or lldb: network or framework'), hidden: true })
       .option('live', switchFlag('compare with real processes'))
       .epilogue(formatExamples(['testcases/read.conf', 'run one testcase, or all in a folder'])),
-  run: async ({
-    testcases = [],
-    seed,
-    loss,
-    set,
-    protocol,
-    out,
-    quiet,
-    trace,
-    report,
-    live,
-    debug,
-    color,
-    allowLostKeys,
-  }) => {
+  run: async ({ testcases = [], seed, loss, set, protocol, out, ...others }, products) => {
     if (testcases.length === 0)
       throw badUsage(`missing argument: testcase files, or folders of them\n${formatFirstSteps()}`);
-    const seedNumber = seed === undefined ? undefined : parseSeed(seed);
-    if (debug !== undefined) {
-      const { debugSolution } = await import('../../course/debug-solution.ts');
-      return debugSolution(
-        debug,
-        testcases,
-        { ...parseVariation(loss, set, protocol), allowLostKeys },
-        seedNumber,
-      );
-    }
-    if (live) {
-      if (loss !== undefined) throw badUsage('--loss is for simulated runs; leave out --live');
-      if (set !== undefined) throw badUsage('--set is for simulated runs; leave out --live');
-      if (protocol !== undefined) throw badUsage('--protocol is for simulated runs; leave out --live');
-      const { tortureAll } = await import('../../cluster/cli/torture/torture.ts');
-      return tortureAll(testcases, { seed: seedNumber, outFolder: out, color });
-    }
-    const { run } = await import('../run/run.ts');
-    return run({
+    const flags = {
+      ...others,
       paths: testcases,
+      seed: seed === undefined ? undefined : parseSeed(seed),
       ...parseVariation(loss, set, protocol),
-      allowLostKeys,
-      seed: seedNumber,
       outFolder: out,
-      quiet,
-      trace,
-      report,
-      color,
-    });
+    };
+    const status = await askProducts(products, ({ run }) => run?.(flags, products));
+    if (status !== undefined) return status;
+    if (flags.live || flags.debug !== undefined)
+      throw badUsage(`this build cannot do ${flags.live ? '--live' : '--debug'}; leave it out`);
+    return (await import('../run-files.ts')).runFiles(flags, products);
   },
 });
 

@@ -13,6 +13,7 @@ import {
 } from '../flags.ts';
 import { parseSeed } from '../parse-number.ts';
 import { parseVariation } from '../parse-set.ts';
+import { claimRun } from '../product.ts';
 
 const MAX_RUNS = 1_000_000;
 
@@ -41,12 +42,11 @@ export const shrinkCommand = defineCommand({
           ['shrink storm.yaml --seed 17 --out small.yaml', 'do the same for a testcase and a seed'],
         ),
       ),
-  run: async ({ run, seed, loss, set, protocol, out, checker, runs, time }) => {
+  run: async ({ run, seed, loss, set, protocol, out, checker, runs, time }, products) => {
     if (run === undefined) throw badUsage('missing argument: the folder of a run, or a testcase file');
     if (checker !== undefined && !CHECKER_NAMES.some((checkerName) => checkerName === checker))
       throw badUsage(`--checker is '${checker}'; allowed: ${CHECKER_NAMES.join(', ')}`);
-    const { runShrinkCommand } = await import('../shrink/shrink.ts');
-    return runShrinkCommand({
+    const options = {
       target: run,
       ...parseVariation(loss, set, protocol),
       outFile: out,
@@ -54,6 +54,8 @@ export const shrinkCommand = defineCommand({
       seed: seed === undefined ? undefined : parseSeed(seed),
       maxRuns: parseInteger(runs, '--runs', 1, MAX_RUNS),
       timeLimitMs: parseDuration(time, '--time'),
-    });
+    };
+    const [opened, own] = await claimRun(products, options);
+    return (own.shrink ?? (await import('../shrink/shrink.ts')).shrinkRun)(opened, options);
   },
 });

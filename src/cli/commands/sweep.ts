@@ -18,6 +18,7 @@ import {
 } from '../flags.ts';
 import { parseWorkerCount } from '../parse-number.ts';
 import { parseProtocolFlag, parseSetFlags } from '../parse-set.ts';
+import { findOwnCommands, openLoader } from '../product.ts';
 
 /** The `sweep` command: runs testcases under many seeds, on all cores or on several machines. */
 export const sweepCommand = defineCommand({
@@ -73,7 +74,7 @@ export const sweepCommand = defineCommand({
           ],
         ),
       ),
-  run: async ({ testcases = [], seeds, queue, workers, time, patience, shrink, out, ...flags }) => {
+  run: async ({ testcases = [], seeds, queue, workers, time, patience, shrink, out, ...flags }, products) => {
     if (testcases.length === 0) throw badUsage('missing argument: testcase files, or folders of them');
     if (flags.csv && flags.json) throw badUsage('--csv and --json both print the result; give only one');
     const { checkQueueUrl } = await import('../sweep/redis.ts');
@@ -92,6 +93,11 @@ export const sweepCommand = defineCommand({
     };
     const { sweepTestcases } = await import('../sweep/sweep.ts');
     const runTimeoutMs = parseDuration(DEFAULT_RUN_TIMEOUT, '--patience');
-    return sweepTestcases(options, { outFolder: DEFAULT_OUT, runTimeoutMs });
+    return sweepTestcases(
+      options,
+      { outFolder: DEFAULT_OUT, runTimeoutMs },
+      await openLoader(products),
+      async (scenario) => (await findOwnCommands(products, scenario)).sweep,
+    );
   },
 });

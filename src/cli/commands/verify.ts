@@ -5,6 +5,7 @@ import { DEFAULT_SEED } from '../../runner/open/parse/testcase.ts';
 import { defineCommand, formatExamples, lossFlag, protocolFlag, setFlag, textFlag } from '../flags.ts';
 import { parseSeed } from '../parse-number.ts';
 import { parseVariation } from '../parse-set.ts';
+import { openLoader } from '../product.ts';
 
 /** The `verify` command: checks determinism by comparing the same run in two different processes. */
 export const verifyCommand = defineCommand({
@@ -20,11 +21,12 @@ export const verifyCommand = defineCommand({
       .epilogue(
         formatExamples(['verify testcases/read.conf --seed 7', 'show that a run can be reproduced exactly']),
       ),
-  run: async ({ testcase, seed, loss, set, protocol, color }) => {
+  run: async ({ testcase, seed, loss, set, protocol, color }, products) => {
     if (testcase === undefined) throw badUsage('missing argument: a testcase file');
     const seedNumber = seed === undefined ? undefined : parseSeed(seed);
     const { verify } = await import('../verify/verify.ts');
-    return verify(locateTestcase(testcase), seedNumber, color, parseVariation(loss, set, protocol));
+    const [file, flags] = [locateTestcase(testcase), parseVariation(loss, set, protocol)];
+    return verify((await openLoader(products)).loadTestcase(file, flags), seedNumber, color);
   },
 });
 
@@ -47,7 +49,7 @@ export const observeRunCommand = defineCommand({
       .epilogue(
         formatExamples(['witness testcases/read.conf --seed 7', 'print the digests of a run as JSON']),
       ),
-  run: async ({ testcase, seed, loss, set, protocol, from, to }) => {
+  run: async ({ testcase, seed, loss, set, protocol, from, to }, products) => {
     if (testcase === undefined) throw badUsage('missing argument: a testcase file');
     const { printObservedRun } = await import('../verify/observe-run.ts');
     const parseEventIndex = (text: string, flag: string) =>
@@ -56,6 +58,11 @@ export const observeRunCommand = defineCommand({
       from === undefined || to === undefined
         ? undefined
         : { from: parseEventIndex(from, '--from'), to: parseEventIndex(to, '--to') };
-    return printObservedRun(testcase, parseSeed(seed), eventRange, parseVariation(loss, set, protocol));
+    const { loadTestcase } = await openLoader(products);
+    return printObservedRun(
+      loadTestcase(testcase, parseVariation(loss, set, protocol)),
+      parseSeed(seed),
+      eventRange,
+    );
   },
 });

@@ -2,6 +2,7 @@ import { parseDuration } from '../../base/os/parse-number.ts';
 import { badUsage } from '../../base/os/user-error.ts';
 import { defineCommand, formatExamples, textFlag, textFlagWithDefault } from '../flags.ts';
 import { parseWorkerCount } from '../parse-number.ts';
+import { openLoader } from '../product.ts';
 
 /** Much longer than a busy machine is likely to stall this process. */
 const DEFAULT_LEASE = '10s';
@@ -24,7 +25,7 @@ export const workerCommand = defineCommand({
           ['sweep testcases --seeds 1000000 --queue redis://10.0.0.5', 'start a sweep for the workers'],
         ),
       ),
-  run: async ({ queue, workers, lease }) => {
+  run: async ({ queue, workers, lease }, products) => {
     if (queue === undefined) throw badUsage('--queue is missing; allowed: redis://host:6379');
     const { checkQueueUrl } = await import('../sweep/redis.ts');
     const flags = {
@@ -33,6 +34,6 @@ export const workerCommand = defineCommand({
       leaseMs: parseDuration(lease, '--lease'),
     };
     const { runWorkerCommand } = await import('../sweep/queue-worker.ts');
-    return runWorkerCommand(flags);
+    return runWorkerCommand(flags, await openLoader(products));
   },
 });

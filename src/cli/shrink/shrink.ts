@@ -11,31 +11,21 @@ import { badInput } from '../../base/os/user-error.ts';
 import { isMissed } from '../../check/points-table.ts';
 import { type Failure, identifyRun } from '../../runner/explain/identity/failures.ts';
 import { runGuarded } from '../../runner/open/internal-error.ts';
-import { formatMovedScenario } from '../../runner/open/moved-scenario.ts';
 import { formatExplainHint, formatOwnNodeFlags, formatRunCommand } from '../../runner/open/run-command.ts';
-import { PLAIN } from '../../runner/report/terminal/paint.ts';
 import { formatShrunk, formatSize } from '../../runner/report/terminal/shrink.ts';
 import { formatDuration } from '../../runner/report/terminal/sweep.ts';
 import { createWording } from '../../runner/run/create-wording.ts';
 import { gradeRun } from '../../runner/run/judge-run.ts';
-import { runsMaelstrom } from '../../runner/run/scenario-kind.ts';
 import { simulate } from '../../runner/run/simulate.ts';
 import { formatKey } from '../../runner/search/accepted/failure-key.ts';
 import { type ShrunkTestcase, shrinkFailure } from '../../runner/search/sweep/shrink-run.ts';
 import { formatRegressionName } from '../../runner/shrink/regression.ts';
-import type { ShrinkOptions } from '../../runner/shrink/shrink.ts';
+import { MAX_CONFIRMING_RUNS, type ShrinkOptions } from '../../runner/shrink/shrink.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import { sanitize } from '../../sim/trace/format/name.ts';
 import type { Wording } from '../../sim/trace/format/wording.ts';
-import { withFinding } from '../../tester/cli/race/with-finding.ts';
-import { narrowScenario, toFileName } from '../../tester/race/finding-scenario.ts';
-import { formatScheduleSize } from '../../tester/race/report/race.ts';
-import { shrinkSchedule } from '../../tester/race/shrink-schedule.ts';
-import { runsServices } from '../../tester/scenario/runs-services.ts';
-import { MAX_CONFIRMING_RUNS } from '../../tester/services/shrinking.ts';
 import type { OpenedRun } from '../open-run.ts';
-import { openRun, type RunTarget, warnIfRunDiffers } from '../open-run.ts';
-import { err, out, warn } from '../output.ts';
+import { type RunTarget, warnIfRunDiffers } from '../open-run.ts';
+import { err, out } from '../output.ts';
 import { ProgressLine } from '../progress-line.ts';
 
 const FILE_ADVICE = 'choose another file with --out FILE';
@@ -49,12 +39,12 @@ export interface ShrinkCommandOptions extends RunTarget {
   readonly maxRuns: number;
   /** Time limit, after which the smallest scenario so far is used. */
   readonly timeLimitMs: number;
+  /** Programs take minutes to shrink, and whoever stops that keeps the best result so far. */
+  readonly savesProgress?: true;
 }
 
-export async function runShrinkCommand(options: ShrinkCommandOptions): Promise<ExitStatus> {
-  const run = openRun(options.target, options.seed, warn, options);
+export async function shrinkRun(run: OpenedRun, options: ShrinkCommandOptions): Promise<ExitStatus> {
   const { name: testcase, scenario } = run;
-  if (scenario.race !== undefined) return shrinkFinding(run, options);
   const command = formatRunCommand({ ...options, file: options.target }, scenario.seed, 'shrink');
   const budget = new Budget(options.timeLimitMs);
   const [failure, played] = await runGuarded(command, () => chooseFailure(run, options.checker));
@@ -64,10 +54,8 @@ export async function runShrinkCommand(options: ShrinkCommandOptions): Promise<E
 
   const wording = createWording(scenario);
   const progress = new ProgressLine(options.maxRuns);
-  // Programs take minutes to shrink, and whoever stops that keeps the best result so far.
-  const isSlow = runsServices(scenario) || runsMaelstrom(scenario);
-  const onText = isSlow ? (text: string) => replaceFile(file, text) : undefined;
-  if (isSlow) out.line(`  the progress is saved to ${file}`);
+  const onText = options.savesProgress ? (text: string) => replaceFile(file, text) : undefined;
+  if (options.savesProgress) out.line(`  the progress is saved to ${file}`);
   const shrunk = await runGuarded(command, () =>
     shrinkFailure({ ...run, scenario: played }, failure, file, {
       ...createLimits(options.maxRuns, budget, progress, wording),
@@ -80,30 +68,7 @@ export async function runShrinkCommand(options: ShrinkCommandOptions): Promise<E
   return saveShrunk(shrunk, file, options, formatOwnNodeFlags(run));
 }
 
-function shrinkFinding(run: OpenedRun, options: ShrinkCommandOptions): Promise<ExitStatus> {
-  const { checker, maxRuns, timeLimitMs } = options;
-  const command = { name: 'shrink', paint: PLAIN, checker, statusIfPassed: EXIT.badInput } as const;
-  return withFinding(run, command, async (found, reproduction) => {
-    const file = chooseFile(options, toFileName(found.finding));
-    out.line(`${run.name}  seed ${run.scenario.seed}: ${sanitize(found.finding.key)}`);
-    const [budget, progress] = [new Budget(timeLimitMs), new ProgressLine(maxRuns)];
-    const shrunk = await shrinkSchedule(
-      found,
-      (schedule) => reproduction.judge(schedule).finally(() => progress.step('schedules')),
-      (runs) => runs >= maxRuns || budget.isSpent,
-    );
-    err.clearProgress();
-    out.lines([
-      `  from  ${formatScheduleSize(found.schedule)}`,
-      `  to    ${formatScheduleSize(shrunk.schedule)}`,
-      '',
-    ]);
-    const text = formatMovedScenario(narrowScenario(run.scenario, shrunk.finding), run.file, file);
-    return saveShrunk({ ...shrunk, text }, file, options);
-  });
-}
-
-function chooseFile({ outFile }: ShrinkCommandOptions, defaultName: string): string {
+export function chooseFile({ outFile }: ShrinkCommandOptions, defaultName: string): string {
   const file = outFile ?? join('testcases', 'regression', `${defaultName}.yaml`);
   if (existsSync(file)) throw badInput(`${file}: exists already; ${FILE_ADVICE}`);
   return file;
@@ -117,7 +82,7 @@ function replaceFile(file: string, text: string): void {
   renameSync(draft, file);
 }
 
-function saveShrunk(
+export function saveShrunk(
   shrunk: Pick<ShrunkTestcase, 'text' | 'runs' | 'isMinimal'>,
   file: string,
   options: ShrinkCommandOptions,
@@ -176,8 +141,7 @@ function chooseFailure(run: OpenedRun, checker: string | undefined): readonly [F
   const { failures, scenario } = identifyRun(run.scenario);
   // A run that an error has aborted has no digest.
   const ranToCompletion = failures.every(({ digest }) => digest !== undefined);
-  if (run.saved !== undefined && ranToCompletion)
-    warnIfRunDiffers(run, `${simulate(run.scenario).digest}`, warn);
+  if (run.saved !== undefined && ranToCompletion) warnIfRunDiffers(run, `${simulate(run.scenario).digest}`);
   const failure = failures.find(({ row, identity }) =>
     checker === undefined
       ? row?.met === false || ['protocol', 'state'].includes(identity.checker)

@@ -3,30 +3,27 @@ import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { suggestFile } from '../../base/os/missing-file.ts';
 import { badInput, badUsage } from '../../base/os/user-error.ts';
 import { out } from '../../cli/output.ts';
+import { choosePaint } from '../../cli/paint.ts';
 import { printAll } from '../../cli/replay/print-events.ts';
+import { checkKinds, findNode, type ReplayOptions, refuseLook } from '../../cli/replay/replay.ts';
 import type { Paint } from '../../runner/report/terminal/paint.ts';
 import { formatEventLine, formatNodeState } from '../../runner/report/terminal/replay.ts';
-import { type EventFilter, EventSelection } from '../../runner/run/select-events.ts';
+import { EventSelection } from '../../runner/run/select-events.ts';
 import { describeEvent } from '../../runner/run/trace.ts';
 import type { TraceEvent } from '../../sim/trace/event.ts';
 import { OTHER_RELEASE_REMARK, type ReplayedIncarnation } from '../torture/replayed-incarnation.ts';
 import { withLiveBundle } from './live/live-bundle.ts';
-
-/** The flight record to replay, and a filter for its events. */
-export type FlightOptions = Omit<EventFilter, 'until'> & {
-  /** The path of the flight record. */
-  readonly target: string;
-  /** The last tick to print, or undefined for no limit. */
-  readonly until: number | undefined;
-};
 
 /**
  * Implements `replay` for a flight record, the file of all inputs to one incarnation (boot) of a real node.
  * Prints the resulting events, with ticks in milliseconds since the node started.
  * @returns a failure status if the replay diverges from the digests in the record
  */
-export async function replayFlight(options: FlightOptions, paint: Paint): Promise<ExitStatus> {
-  const { target: recordFile, node: requestedNode, until = Number.POSITIVE_INFINITY } = options;
+export async function replayFlight(options: ReplayOptions): Promise<ExitStatus> {
+  checkKinds(options);
+  refuseLook(options, 'a flight record');
+  const { target: recordFile, until = Number.POSITIVE_INFINITY } = options;
+  const [requestedNode, paint] = [findNode(options.node), await choosePaint(options.color)];
   const events: TraceEvent[] = [];
   // A record holds the events of one node only, so `--node` is checked below and not used as a filter.
   const selection = new EventSelection({ ...options, until, node: undefined });

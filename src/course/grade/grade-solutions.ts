@@ -1,4 +1,5 @@
 /** Implements `grade FOLDER…` for solutions of the course; see docs/guide/course.md. */
+
 import { join, resolve } from 'node:path';
 import { EXIT, type ExitStatus, getWorstStatus } from '../../base/os/exit-status.ts';
 import { writeFile } from '../../base/os/make-folder.ts';
@@ -9,12 +10,12 @@ import { err, out } from '../../cli/output.ts';
 import { choosePaint } from '../../cli/paint.ts';
 import { ProgressLine } from '../../cli/progress-line.ts';
 import { EXAMPLES_FOLDER, relativeToCwd } from '../../runner/open/examples.ts';
+import type { Loader } from '../../runner/open/load.ts';
 import { CLASSIC_EXTENSIONS } from '../../runner/open/parse/testcase.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
 import { shareWorkers } from '../../runner/search/pool/share-workers.ts';
 import { createPool, LostWorkerError } from '../../runner/search/pool/worker-pool.ts';
 import { sanitize } from '../../sim/trace/format/name.ts';
-import { loadTestcases } from '../../tester/load.ts';
 import { describeCompiler } from '../solution/compiler.ts';
 import { findConfinementObstacle } from '../solution/confinement.ts';
 import { ClassReports } from './class-reports.ts';
@@ -33,6 +34,7 @@ import type { Scoring, SolutionWorker } from './solution-tasks.ts';
 import { openSubmission } from './submission.ts';
 
 export interface SolutionOptions {
+  readonly loader: Loader;
   /** Folders and zip files. Several are a class. */
   readonly paths: readonly string[];
   /** If empty, each submission gets the testcases of the assignments that it has. */
@@ -51,7 +53,7 @@ const CLASSIC_NAMES = 'singlefailure multifailure msgdropsinglefailure create de
 
 export async function gradeSolutions(options: SolutionOptions): Promise<ExitStatus> {
   const { scoring, handoutPath, gradescopePath, format } = options;
-  const testcases = loadClassicTestcases(options.testcasePaths);
+  const testcases = loadClassicTestcases(options);
   const handout = handoutPath === undefined ? undefined : findHandout(handoutPath);
   err.line(`compiling with ${describeCompiler()}`);
   const students = listPaths(options).map((path) => openStudent(path, handout, testcases, options));
@@ -84,9 +86,9 @@ export async function gradeSolutions(options: SolutionOptions): Promise<ExitStat
 }
 
 /** These are loaded without a solution, so that a mistake of the teacher is an error, and no student's failure. */
-function loadClassicTestcases(paths: readonly string[]): readonly Testcase[] {
+function loadClassicTestcases({ testcasePaths: paths, loader }: SolutionOptions): readonly Testcase[] {
   const bundled = CLASSIC_NAMES.map((name) => relativeToCwd(join(EXAMPLES_FOLDER, `${name}.conf`)));
-  const testcases = loadTestcases(paths.length > 0 ? paths : bundled, CLASSIC_EXTENSIONS);
+  const testcases = loader.loadTestcases(paths.length > 0 ? paths : bundled, CLASSIC_EXTENSIONS);
   const ungraded = testcases.find(({ kind }) => kind !== 'classic');
   if (ungraded) throw badUsage(`${ungraded.file} has no points; to run it under many seeds, use sweep`);
   return testcases;

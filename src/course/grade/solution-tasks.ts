@@ -1,8 +1,9 @@
 /** What a worker process does for `grade FOLDER…`: it builds a program of a solution, or scores one testcase. */
+
 import { UserError } from '../../base/os/user-error.ts';
 import { describeUnrepeatable } from '../../cli/grade/warn-if-unrepeatable.ts';
+import type { Loader } from '../../runner/open/load.ts';
 import type { Executor } from '../../runner/search/pool/serve-tasks.ts';
-import { loadTestcase } from '../../tester/load.ts';
 import { type BuildKind, buildSolution, listBuildWarnings } from '../solution/build.ts';
 import { requireConfinement } from '../solution/confinement.ts';
 import { type ScoreOptions, scoreTestcase, type TestcaseScore } from './score-solution.ts';
@@ -39,7 +40,11 @@ export interface TaskResult {
 /** Its progress is the label of each run that begins. */
 export type SolutionWorker = Executor<WorkerTask, TaskResult, string>;
 
-export function runSolutionTask(task: WorkerTask, onRun: (label: string) => void = () => {}): TaskResult {
+export function runSolutionTask(
+  task: WorkerTask,
+  { loadTestcase }: Loader,
+  onRun: (label: string) => void = () => {},
+): TaskResult {
   if (task.mustConfine) requireConfinement();
   if (task.kind !== 'score') {
     const program = catchBadInput(() => buildSolution(task.code, task.kind));

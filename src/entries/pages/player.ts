@@ -3,4 +3,6 @@ import App from '../../web/app.vue';
 import '../../web/style/fonts.css';
 import '../../web/style/theme.css';
 
-createApp(App).mount('#app');
+const startWorker = (): Worker =>
+  new Worker(new URL('./simulator.worker.ts', import.meta.url), { type: 'module' });
+createApp(App, { startWorker }).mount('#app');

@@ -47,6 +47,10 @@ export interface Explainer {
   observe(scenario: Scenario, keeps?: (event: TraceEvent) => boolean): WatchedRun & RunRecord;
   /** Returns undefined if the trace tells this failure best. */
   tell(run: WatchedRun, row: JudgedRow, witness: TraceWitness): Steps | undefined;
+  /** For the library's messages: the plain text of what `tell` has returned, unless its steps are the best form. */
+  formatColumns(steps: Steps): readonly string[] | undefined;
+  /** For the same: plays a run, and formats what came before its error, or else before that of its test. */
+  formatLeadUp(scenario: Scenario, testError?: string): readonly string[];
   /** Whether the failures of this checker differ by a cause that only `follow` shows. */
   needsTrail(scenario: Scenario, checker: string | undefined): boolean;
   /** Plays a run, and keeps only what `findCause` needs. */

@@ -11,11 +11,13 @@ import type { ProtocolProgram } from '../../scenario/protocol-program.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { bundleProtocol } from '../../systems/protocol/load/bundle.ts';
 import { loadProgram } from '../../systems/protocol/load/load.ts';
+import type { RunRequest } from '../report/session/simulator.ts';
 import { getVariation, isVaried, type Variation } from '../run/variation.ts';
+import type { PoolOptions } from '../search/pool/worker-pool.ts';
 import { findTestcases } from './find.ts';
 import { isUserError } from './internal-error.ts';
-import { prepareOwnNodeTestcase } from './own-node-testcase.ts';
-import { parseScenario } from './parse/scenario-file.ts';
+import { prepareOwnNodeTestcase, requireOwnNodeFits } from './own-node-testcase.ts';
+import { parseScenario, readScenarioFile } from './parse/scenario-file.ts';
 import {
   DEFAULT_SEED,
   FOLDER_SCAN_EXTENSIONS,
@@ -34,8 +36,24 @@ export interface HostedCode {
   readonly bundle?: string;
 }
 
+/** What products add to a loader. Each member comes from one product at most. */
+export interface LoaderParts {
+  readonly extension?: FileExtension;
+  /** Reads a scenario file that no flag changes, and loads its code. */
+  readonly prepareScenario?: Loader['prepareTestcase'];
+  /** Returns undefined unless it knows the kind of node that `--protocol` names. */
+  readonly prepareNode?: (source: TestcaseText, path: string) => Testcase | undefined;
+  /** Does the runs that a testcase needs before it can be built, in the process that then becomes a sweep's first worker. */
+  readonly measureBaselines?: (
+    testcases: readonly Testcase[],
+    options: Pick<PoolOptions, 'stderr' | 'signal'> & { readonly outFolder?: string | undefined },
+  ) => Promise<PoolOptions['predecessor']>;
+  /** The same for the player, in this process. Returns undefined if the testcase needs no such runs. */
+  readonly buildMeasured?: (request: RunRequest, attach: HostedCode['attach']) => Scenario | undefined;
+}
+
 /** Its functions throw a `UserError` or a `ScenarioError`. */
-export interface Loader {
+export interface Loader extends LoaderParts {
   /** Loads all testcases in `paths`. The error lists the first mistake of each invalid file. */
   readonly loadTestcases: (
     paths: readonly string[],
@@ -50,20 +68,27 @@ export interface Loader {
   readonly prepareTestcase: (source: TestcaseText, inProcessProtocol?: ProtocolProgram) => Testcase;
 }
 
-/** @param prepareScenario reads a scenario file that no flag changes, and loads its code */
-export function createLoader(extension: FileExtension, prepareScenario: Loader['prepareTestcase']): Loader {
+/** Without parts, it loads the store, own nodes and custom protocols. */
+export function createLoader(parts: LoaderParts = {}): Loader {
+  const { extension, prepareScenario = prepareOwnScenario } = parts;
   const prepareTestcase: Loader['prepareTestcase'] = (source, inProcessProtocol) =>
-    prepareWithFlags(withNamedNode(source, extension), extension) ??
+    prepareWithFlags(withNamedNode(source, extension), parts) ??
     (isScenarioFile(source.file)
       ? prepareScenario(source, inProcessProtocol)
       : createTestcase(source, readClassic(source.text, source.file)));
   const loadTestcase: Loader['loadTestcase'] = (file, flags = {}) => loadFile(prepareTestcase, file, flags);
   return {
+    ...parts,
     loadTestcases: (paths, extensions = FOLDER_SCAN_EXTENSIONS, flags = {}) =>
       loadAll(findTestcases(paths, extensions), (file) => loadTestcase(file, flags)),
     loadTestcase,
     prepareTestcase,
   };
+}
+
+function prepareOwnScenario(source: TestcaseText, inProcessProtocol?: ProtocolProgram): Testcase {
+  const parsed = readScenarioFile(source.text, source.file);
+  return createTestcase(source, parsed, loadProtocol(parsed, source, inProcessProtocol));
 }
 
 /** Files that other commands read, and that may be mistaken for testcases. */
@@ -86,7 +111,7 @@ function loadFile(prepare: Loader['prepareTestcase'], file: string, flags: Varia
 }
 
 /** Adds the flags that the field `ownNode` stands for. */
-function withNamedNode(source: TestcaseText, extension: FileExtension): TestcaseText {
+function withNamedNode(source: TestcaseText, extension: FileExtension | undefined): TestcaseText {
   const { file, text, protocol, set } = source;
   // Most files lack the field, and need not be parsed twice.
   const node =
@@ -97,15 +122,19 @@ function withNamedNode(source: TestcaseText, extension: FileExtension): Testcase
   return { ...source, protocol: node.file, set: node.set ? { ...node.set, ...set } : set };
 }
 
-function prepareWithFlags(source: TestcaseText, extension: FileExtension): Testcase | undefined {
-  const { file } = source;
+function prepareWithFlags(
+  source: TestcaseText,
+  { extension, prepareNode }: LoaderParts,
+): Testcase | undefined {
+  const { file, protocol } = source;
   if (source.allowLostKeys && isScenarioFile(file))
     throw badUsage(
       `${file}: --allow-lost-keys is for classic testcases, *.conf; in a scenario, add expect: { acknowledged-writes: unchecked }`,
     );
-  if (source.protocol !== undefined)
-    return withLossRule(prepareOwnNodeTestcase(source, source.protocol, extension));
-  return isVaried(source) ? withLossRule(prepareVariedTestcase(source, extension)) : undefined;
+  if (protocol === undefined)
+    return isVaried(source) ? withLossRule(prepareVariedTestcase(source, extension)) : undefined;
+  requireOwnNodeFits(source, protocol, extension);
+  return withLossRule(prepareNode?.(source, protocol) ?? prepareOwnNodeTestcase(source, protocol));
 }
 
 /** Without `code`, the nodes run the built-in store. */

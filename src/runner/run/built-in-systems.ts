@@ -1,4 +1,4 @@
-/** The store, own nodes, custom protocols and Maelstrom's programs, as systems under test. */
+/** The store, own nodes and custom protocols, as systems under test. */
 
 import type { CustomProtocol, LoadedCode, ProtocolProgram } from '../../scenario/protocol-program.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
@@ -10,8 +10,6 @@ import { OwnNodeHosting } from '../../systems/protocol/own-node-hosting.ts';
 import { ProtocolHosting } from '../../systems/protocol/protocol-hosting.ts';
 import { ProtocolNode } from '../../systems/protocol/protocol-node.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
-import { MaelstromHosting } from '../../tester/maelstrom/maelstrom-hosting.ts';
-import type { MaelstromNode } from '../../tester/maelstrom/maelstrom-protocol.ts';
 import { connectClients } from './connect-clients.ts';
 import type { System } from './system.ts';
 
@@ -19,8 +17,12 @@ import type { System } from './system.ts';
 export function findSystem({ protocol, system }: Scenario): System {
   if (system !== undefined) return system.code ?? refuseUnloaded(system.name);
   if (protocol === undefined) return STORE;
-  if (protocol.speaks === 'maelstrom') return hostMaelstrom(protocol);
-  const { file, program, ownNode } = protocol;
+  const { file, speaks, runner, program, ownNode } = protocol;
+  if (runner !== undefined) return runner;
+  if (speaks !== undefined)
+    throw new CustomProtocolError(
+      `${file} is an external program, which cannot be started here; run the testcase on the command line`,
+    );
   if (!isProtocol(program)) return refuseUnloaded(file);
   return ownNode === undefined ? hostProtocol(program) : hostOwnNode(protocol, program);
 }
@@ -39,16 +41,6 @@ function isProtocol(code: LoadedCode | undefined): code is ProtocolProgram {
 const STORE: System<StoreNode> = {
   createHosting: (run) => new ObservedHosting(run.scenario, run.world, connectClients(run), run.recorder),
 };
-
-function hostMaelstrom(protocol: CustomProtocol): System<MaelstromNode> {
-  return {
-    createHosting: (run) =>
-      new MaelstromHosting(run.scenario, protocol, run.world, {
-        queue: connectClients(run),
-        recorder: run.recorder,
-      }),
-  };
-}
 
 function hostProtocol(program: ProtocolProgram): System<ProtocolNode> {
   return {

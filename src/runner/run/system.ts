@@ -20,3 +20,10 @@ export interface System<Node extends ServingNode = ServingNode> {
   /** Connects the clients of one run, and returns what boots its nodes. */
   createHosting(run: NewRun<Node>): Hosting<Node>;
 }
+
+declare module '../../scenario/protocol-program.ts' {
+  interface CustomProtocol {
+    /** Runs the external program. Attached just before the run; not part of the scenario file. */
+    readonly runner?: System & { readonly saveLogs: (folder: string) => void };
+  }
+}

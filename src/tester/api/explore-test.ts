@@ -1,26 +1,17 @@
 /** Implements `simulate({ faults: 'explore' })`. */
 
-import type { TestRun } from '../../api/simulated-world.ts';
+import type { TestParts } from '../../api/test-parts.ts';
 import { toAimFields } from '../../scenario/faults/compound/aimed.ts';
 import { renameHosts } from '../../scenario/format/rename-hosts.ts';
 import { nameServiceHosts } from '../../scenario/processes.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
-import type { SimulationOptions } from '../../sim/world/simulation-options.ts';
 import { exploreFaults } from '../explore/search/explore-faults.ts';
 import { createSurvey, summarize, type Trial, toOptional, withTrial } from '../explore/search/trial.ts';
 
 /** No clock limits the search, so that a test does the same on every machine. */
 const MAX_RUNS = 5000;
 
-/**
- * @param runAndCheck rejects if the run fails. `reproduce` names the options that repeat it
- * @throws Error if the search could not try all single faults
- */
-export async function exploreTest(
-  build: (seed: number) => Scenario,
-  { seed, patience }: { readonly seed: number; readonly patience: number },
-  runAndCheck: (scenario: Scenario, reproduce: string, options: SimulationOptions) => Promise<TestRun>,
-): Promise<void> {
+/** @throws Error if the search could not try all single faults */
+export const exploreTest: TestParts['explore'] = async (build, { seed, patience }, runAndCheck) => {
   const runTrial = async (planned: Trial) => {
     const trial = toOptional(planned);
     const scenario = withTrial(build(trial.seed), trial);
@@ -35,4 +26,4 @@ export async function exploreTest(
   const isOutOfBudget = (runCount: number): boolean => runCount >= MAX_RUNS;
   const { doubts } = await exploreFaults({ seed, runners: [runTrial], isOutOfBudget, patience });
   if (doubts.length > 0) throw new Error(`the exploration is undecided: ${doubts.join('; ')}`);
-}
+};

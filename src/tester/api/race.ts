@@ -4,9 +4,11 @@ import { availableParallelism } from 'node:os';
 import { openScenario, type ScenarioSource } from '../../api/open.ts';
 import { rejectUnknownOptions, requireInteger, resolveFolder } from '../../api/options.ts';
 import { MAX_SEED } from '../../base/lib/random.ts';
+import { throwMasked } from '../../base/os/secrets.ts';
 import { badUsage } from '../../base/os/user-error.ts';
 import { PLAIN } from '../../runner/report/terminal/paint.ts';
 import { AcceptedKeys } from '../../runner/search/accepted/accepted-keys.ts';
+import { TESTER_LOADER } from '../load.ts';
 import { DEFAULT_BUDGET_MS, type RaceResult } from '../race/find-races.ts';
 import { searchRaces } from '../race/race-search.ts';
 import { formatRaceFinding, formatRaceSummary, isFailing } from '../race/report/race.ts';
@@ -50,9 +52,20 @@ const KNOWN_OPTIONS: Readonly<Record<keyof RaceOptions, true>> = {
 };
 const MAX_WORKERS = 1024;
 
-export async function raceScenario(source: ScenarioSource, options: RaceOptions): Promise<RaceSummary> {
+/**
+ * Finds races and crash bugs in the application of a scenario, from the requests of its clients.
+ *
+ * @example
+ * const result = await race('orrery.yaml');
+ * assert.ok(result.passed, result.explain());
+ */
+export function race(source: ScenarioSource, options: RaceOptions = {}): Promise<RaceSummary> {
+  return raceScenario(source, options).catch(throwMasked);
+}
+
+async function raceScenario(source: ScenarioSource, options: RaceOptions): Promise<RaceSummary> {
   rejectUnknownOptions(options, KNOWN_OPTIONS);
-  const { testcase } = openScenario(source, resolveFolder(options));
+  const { testcase } = openScenario(source, resolveFolder(options), TESTER_LOADER);
   const { seed = testcase.seed, workers = availableParallelism(), timeMs = DEFAULT_BUDGET_MS } = options;
   requireInteger('seed', seed, 0, MAX_SEED);
   requireInteger('workers', workers, 1, MAX_WORKERS);

@@ -3,19 +3,14 @@
  * of the scenario, so the run can be reproduced without the test.
  */
 
-import type { Operation, OperationResult } from '../../base/model/operation.ts';
+import type { HostConnector } from '../../api/test-parts.ts';
+import type { Operation } from '../../base/model/operation.ts';
 import { nameServiceHosts } from '../../scenario/processes.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { ExternalResponse } from '../services/node/http/external-request.ts';
 import { encodeHttpRequest } from '../services/node/http/external-request.ts';
 import { DECOMPRESSORS } from '../services/node/http/fetch.ts';
 import { DEFAULT_PORT } from '../services/node/http/store-routes.ts';
-
-/** Connects `fetch` to the simulated hosts, which are identified by number. */
-export interface HostConnector {
-  readonly isDown: (host: number) => boolean;
-  readonly sendOperation: (operation: Operation, host: number) => Promise<OperationResult>;
-}
 
 /** A request with its body in memory, so that it can be resent after a redirect. */
 interface BufferedRequest {

@@ -1,20 +1,23 @@
 import type { ExitStatus } from '../../base/os/exit-status.ts';
+import { type ExploreOptions, explore } from '../../cli/explore/explore.ts';
+import type { OpenedRun } from '../../cli/open-run.ts';
 import { warn } from '../../cli/output.ts';
 import { choosePaint } from '../../cli/paint.ts';
-import { EXIT_BY_SEARCH_VERDICT, SearchConsole, type SearchFlags } from '../../cli/search-console.ts';
+import { EXIT_BY_SEARCH_VERDICT, SearchConsole } from '../../cli/search-console.ts';
 import { formatJson } from '../../runner/drive/result-files.ts';
 import { formatRunCommand } from '../../runner/open/run-command.ts';
-import type { Testcase } from '../../runner/open/testcase.ts';
 import { formatCaveats } from '../../runner/report/caveats.ts';
 import { formatCodeCoverage } from '../../runner/report/code-coverage.ts';
 import { formatLabeled } from '../../runner/report/terminal/coverage.ts';
 import { formatHeadline } from '../../runner/report/terminal/run.ts';
-import { type ExploreSearch, searchFaults } from '../explore/explore-search.ts';
+import { playRun } from '../../runner/run/judge-run.ts';
+import { searchFaults } from '../explore/explore-search.ts';
 import { formatExploreFinding, formatFaultExploration } from '../explore/fault-exploration.ts';
 import type { ExploreFinding } from '../explore/search/search.ts';
 import { isCalm } from '../explore/search/trial.ts';
 import { readNearFinding } from '../grade/read-finding.ts';
 import { findPromise } from '../grade/search/checks.ts';
+import { findScripts } from '../plan/scenario.ts';
 import { formatComparison, formatShrinking } from '../race/report/finding.ts';
 import { adviseOnMemory, formatBaseline } from '../services/report/baseline.ts';
 import { listGaps } from '../services/report/gaps.ts';
@@ -23,22 +26,15 @@ import { withQueue } from './search-queue.ts';
 /** The search of a cluster goes on until its time is up, and must not look like a hang in a log. */
 const LOG_INTERVAL_MS = 30_000;
 
-export type ServiceExploreOptions = SearchFlags &
-  Pick<ExploreSearch, 'maxRuns' | 'ignoresStatus'> & {
-    /** The file of an earlier finding. */
-    readonly near?: string | undefined;
-  };
-
 const STATUS_HINT = 'If the clients may fail under faults, --ignore-status looks only for other failures.';
 
 /** Implements `explore` for a scenario with services. */
-export async function exploreServices(
-  testcase: Testcase,
-  seed: number,
-  options: ServiceExploreOptions,
-): Promise<ExitStatus> {
+export async function exploreServices(run: OpenedRun, options: ExploreOptions): Promise<ExitStatus> {
+  const { testcase, scenario } = run;
+  if (options.asksForPackets)
+    return explore(run, options, () => (findScripts(scenario) ? playRun(scenario).scenario : scenario));
+  const { seed } = scenario;
   const { maxRuns, ignoresStatus, outFolder } = options;
-  const scenario = testcase.build(seed);
   const near = options.near === undefined ? undefined : readNearFinding(options.near, testcase, warn);
   // `grade` also checks what the scenario does not promise.
   const checker = near?.record.row && near.record.key.replace(/-\w+$/, '');

@@ -6,11 +6,10 @@ import { checkQueueUrl, connectToRedis, printQueueNote, toRedisUserError } from 
 import type { SearchSettings } from '../../runner/drive/settings.ts';
 import type { Testcase } from '../../runner/open/testcase.ts';
 import { measuresCoverage } from '../../runner/search/pool/code-facts.ts';
-import { toProjectPath } from '../../runner/search/queue/queued-testcases.ts';
+import { hashProject, toProjectPath } from '../../runner/search/queue/queued-testcases.ts';
 import { createSearchId, type QueuedTaskSearch } from '../../runner/search/queue/registry.ts';
 import { RemoteWorkers } from '../../runner/search/queue/remote-workers.ts';
 import { identifyBuild } from '../../runner/search/sweep/build.ts';
-import { hashProject } from '../workers/project-files.ts';
 import type { SearchName } from '../workers/task-workers.ts';
 
 /** Runs `race`, `explore` or `grade` on the workers of `--queue`, if that is given. */

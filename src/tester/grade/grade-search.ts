@@ -131,7 +131,7 @@ async function gradeStore(
       () => `  ${sanitize(name)}: ${activity}, ${Math.round((performance.now() - startMs) / 1000)} s so far`,
     );
   const first = createBaselineWorker<SavedRunTask>({ signal: interruption, outFolder: search.outFolder });
-  const source = testcase.unmeasured?.source ?? testcase.source;
+  const source = testcase.unmeasured ?? testcase.source;
   const toObstacle = (error: unknown): SavedRun => {
     if (error instanceof LostWorkerError && !interruption?.aborted) return { obstacle: error.message };
     first.close();

@@ -1,10 +1,11 @@
 /** Gives an application the paths that its container has: its code, volumes, secrets and configs. */
 
 import { posix } from 'node:path';
+import { isWithin } from '../../base/os/is-within.ts';
 import { PASSWORD } from '../services/load/hide-secret.ts';
 import { isSecretPath } from '../services/load/mounts.ts';
 import { isMountable } from '../services/native/mount-points.ts';
-import { findProject, isWithin } from '../services/native/project.ts';
+import { findProject } from '../services/native/project.ts';
 import { type Container, findInProject, translatePaths } from './container.ts';
 import type { Application } from './draft.ts';
 import type { Folder } from './folder.ts';

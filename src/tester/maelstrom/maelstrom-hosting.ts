@@ -1,12 +1,12 @@
+import { must } from '../../base/lib/assert.ts';
 import { findBothCauses } from '../../base/lib/error-cause.ts';
 import type { Tick } from '../../base/lib/numbers.ts';
 import { Dice } from '../../base/lib/random.ts';
+import { connectClients } from '../../runner/run/connect-clients.ts';
+import type { NewRun } from '../../runner/run/system.ts';
 import type { ServiceName } from '../../scenario/maelstrom/services.ts';
-import type { CustomProtocol } from '../../scenario/protocol-program.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import type { ProgramRunner, SteppedProgram } from '../../scenario/stepped-program.ts';
 import type { RequestQueue } from '../../sim/clients/request-queue.ts';
-import type { Recorder } from '../../sim/trace/recorder.ts';
 import type { Host } from '../../sim/world/host.ts';
 import type { ExternalRequests, Hosting } from '../../sim/world/hosting.ts';
 import type { World } from '../../sim/world/world.ts';
@@ -20,6 +20,7 @@ import { LastWriteWinsStore } from './services/last-write-wins-store.ts';
 import { LinearizableStore, TimestampOracle } from './services/linearizable-services.ts';
 import { SequentialStore } from './services/sequential-store.ts';
 import type { Service } from './services/service.ts';
+import type { ProgramRunner, SteppedProgram } from './stepped-program.ts';
 
 const SERVICES: Readonly<Record<ServiceName, new (dice: Dice) => Service>> = {
   'lin-kv': LinearizableStore,
@@ -28,11 +29,20 @@ const SERVICES: Readonly<Record<ServiceName, new (dice: Dice) => Service>> = {
   'lin-tso': TimestampOracle,
 };
 
+/** Lets `runner` start the program `file` on the hosts of a scenario. */
+export function withRunner(scenario: Scenario, file: string, runner: ProgramRunner): Scenario {
+  const system = {
+    createHosting: (run: NewRun<MaelstromNode>) => new MaelstromHosting(run, runner, connectClients(run)),
+    saveLogs: (folder: string) => runner.saveLogs(folder),
+  };
+  return { ...scenario, protocol: { file, speaks: 'maelstrom', ...scenario.protocol, runner: system } };
+}
+
 /**
  * Runs Maelstrom programs (external processes that exchange JSON messages over stdin and stdout) and
  * Maelstrom's built-in services on simulated hosts.
  */
-export class MaelstromHosting implements Hosting<MaelstromNode> {
+class MaelstromHosting implements Hosting<MaelstromNode> {
   /** The simulator's entry for scripted requests and calls, and for the timers of clients. */
   readonly requests: ExternalRequests<MaelstromNode>;
   readonly #requestQueue: RequestQueue;
@@ -52,15 +62,12 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
   readonly #nodes = new Map<number, ProgramNode>();
 
   constructor(
-    { hosts, date, onError }: Scenario,
-    { file, runner, env = {}, firstNode }: CustomProtocol,
-    world: World<MaelstromNode>,
-    options: { readonly queue: RequestQueue; readonly recorder: Recorder },
+    { scenario, world, recorder }: NewRun<MaelstromNode>,
+    runner: ProgramRunner,
+    queue: RequestQueue,
   ) {
-    if (runner === undefined)
-      throw new CustomProtocolError(
-        `${file} is an external program, which cannot be started here; run the testcase on the command line`,
-      );
+    const { hosts, date, onError, protocol } = scenario;
+    const { env = {}, firstNode } = must(protocol, 'a protocol');
     this.#runner = runner;
     this.#env = env;
     this.#date = date;
@@ -68,15 +75,15 @@ export class MaelstromHosting implements Hosting<MaelstromNode> {
     this.#hosts = hosts;
     this.#world = world;
     this.#names = new HostNames(hosts, world, firstNode);
-    this.#requestQueue = options.queue;
-    this.#callers = new Callers(world, options.recorder);
+    this.#requestQueue = queue;
+    this.#callers = new Callers(world, recorder);
     this.#preparePrograms();
     this.requests = {
-      sendScripted: (act, host) => options.queue.sendScripted(act, host),
+      sendScripted: (act, host) => queue.sendScripted(act, host),
       call: (call, host) => this.#callers.startCall(call, host),
       onClientTimer: (eventKind, client, request) => {
         if (eventKind === CALL_TIMEOUT_EVENT) this.#callers.handleTimeout(client, request);
-        else options.queue.onClientTimer(eventKind, client, request);
+        else queue.onClientTimer(eventKind, client, request);
       },
     };
   }

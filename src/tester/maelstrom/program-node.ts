@@ -2,7 +2,6 @@ import { assert } from '../../base/lib/assert.ts';
 import type { NodeId, Tick, Ticks, Timer } from '../../base/lib/numbers.ts';
 import type { ClientInput } from '../../base/model/client-input.ts';
 import { type Operation, UNAVAILABLE } from '../../base/model/operation.ts';
-import type { SteppedProgram } from '../../scenario/stepped-program.ts';
 import type { RequestQueue } from '../../sim/clients/request-queue.ts';
 import type { AnyMessage } from '../../sim/trace/kinds.ts';
 import type { Host } from '../../sim/world/host.ts';
@@ -15,6 +14,7 @@ import {
   type ProgramMessage,
   parseMessage,
 } from './maelstrom-protocol.ts';
+import type { SteppedProgram } from './stepped-program.ts';
 import { createRequestBody, getRequestId, parseResult, STORE_CLIENT } from './store-client.ts';
 
 /** The dependencies of a `ProgramNode`. */

@@ -10,6 +10,7 @@ import { renumberActs, resetStartTicksAndRemarks } from '../../runner/shrink/nor
 import type { ShrinkSearch } from '../../runner/shrink/search.ts';
 import {
   FAULT_PASSES,
+  MAX_CONFIRMING_RUNS,
   PASSES,
   type Pass,
   type Reduce,
@@ -30,8 +31,6 @@ const LAST_PASSES = [endEarlier, shortenFaults, closeGaps];
 const SHORT_RECOVERY_DIVISOR = 10;
 /** A process that was restarted needs most of this time to count as up. */
 const MIN_SHORT_RECOVERY_TICKS = 6000;
-/** So many of the allowed runs are kept for confirming, and may stay unused. */
-export const MAX_CONFIRMING_RUNS = 2;
 /** With fewer runs, too many of them would only confirm. */
 const MIN_RUNS_FOR_SHORT_RECOVERY = 12;
 

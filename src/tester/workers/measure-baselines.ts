@@ -3,13 +3,8 @@
 import type { Testcase, TestcaseText } from '../../runner/open/testcase.ts';
 import { LostWorkerError, type PoolOptions, PoolWorker } from '../../runner/search/pool/worker-pool.ts';
 import type { Baseline } from '../plan/baseline.ts';
+import type { BaselineJob } from '../services/load/measured-testcase.ts';
 import { createMeasurementError } from '../services/load/measured-testcase.ts';
-
-export interface BaselineJob {
-  readonly search: 'baseline';
-  /** An interrupted baseline saves its logs below this folder. */
-  readonly outFolder?: string | undefined;
-}
 
 type BaselineOptions = Pick<PoolOptions, 'stderr' | 'signal'> & Pick<BaselineJob, 'outFolder'>;
 type BaselineWorker<Task> = PoolWorker<TestcaseText | Task, unknown, never>;

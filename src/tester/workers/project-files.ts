@@ -1,19 +1,17 @@
-/** Compares a project with a worker's copy of it. A worker with another build of the store would decide the verdict. */
+/** Finds the files of the programs that a scenario runs, which a worker on another machine must have too. */
 import { spawnSync } from 'node:child_process';
-import { createHash } from 'node:crypto';
-import { readdirSync, readFileSync, statSync } from 'node:fs';
-import { basename, dirname, join, relative, resolve } from 'node:path';
+import { hash } from 'node:crypto';
+import { readdirSync, statSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
 import { attempt } from '../../base/lib/attempt.ts';
-import { readTestcase } from '../../runner/open/parse/testcase.ts';
-import type { Testcase } from '../../runner/open/testcase.ts';
-import type { FileHash } from '../../runner/search/queue/registry.ts';
+import { isWithin } from '../../base/os/is-within.ts';
+import type { ParsedTestcase } from '../../runner/open/parse/testcase.ts';
+import type { FileHash, TestcaseText } from '../../runner/open/testcase.ts';
+import { hashFiles } from '../../runner/search/queue/queued-testcases.ts';
 import { tryFindProgram } from '../../systems/process/find-program.ts';
-import { listProtocolSources } from '../../systems/protocol/load/bundle.ts';
 import { listCommands } from '../plan/actions.ts';
 import type { ProcessPlan } from '../plan/services.ts';
-import { readScenarioFile } from '../scenario/read.ts';
 import { listServiceSources } from '../services/load/load.ts';
-import { isWithin } from '../services/native/project.ts';
 import { findRedis } from '../services/servers/redis.ts';
 
 const GIT = 'Git commit, or a change to a tracked file,';
@@ -24,38 +22,15 @@ const RUNTIME =
 const CODE_FILE = /\.(?:[cm]?js|py|rb|php|dll|so|class|jar)$/;
 const JVM_FILE = /\.(?:class|jar)$/;
 
-/** Returns nothing for a testcase of the built-in store. Files of variables are left out, since they hold secrets. */
-export function hashProject(testcase: Testcase): readonly FileHash[] {
-  const { file, text, program, protocol: ownNode } = testcase.unmeasured?.source ?? testcase.source;
-  const { services, protocol, command } = readTestcase(text, file, readScenarioFile);
+export function hashPrograms(
+  { services, command }: ParsedTestcase,
+  { file, program = '' }: TestcaseText,
+): readonly FileHash[] {
   const folder = resolve(dirname(file));
-  const paths = [
-    ...(services ? [file, ...listServiceSources(program ?? '')] : []),
-    ...(services ?? []).flatMap((plan) => listFilesOfPlan(plan, folder)),
-    ...((protocol ?? ownNode) ? listProtocolSources(program ?? '') : []),
-    ...(command ? listNamedFiles(command, folder) : []),
-    ...(ownNode ? [ownNode] : []),
-  ];
-  const hashes = [...new Set(paths.map((path) => resolve(path)))].flatMap((path): readonly FileHash[] => {
-    const content = /^\.env(?:\.|$)|\.env$/.test(basename(path))
-      ? undefined
-      : attempt(() => readFileSync(path));
-    return content ? [[isWithin(path, resolve()) ? relative('', path) : path, hash(content)]] : [];
-  });
-  return services
-    ? [...hashes, [GIT, hash(askGit('rev-parse') + askGit('diff-index', '--patch', '--full-index'))]]
-    : hashes;
-}
-
-/** Says which file a worker lacks or has with other contents. Folders do not count, since those of packages and programs vary. */
-export function describeDifference(
-  expected: readonly FileHash[],
-  own: readonly FileHash[],
-): string | undefined {
-  const toKey = ([path, content]: FileHash): string => `${basename(path)} ${content}`;
-  const keys = new Set(own.map(toKey));
-  const [path] = expected.find((entry) => !keys.has(toKey(entry))) ?? [];
-  return path && `its ${path} is another one, or is missing; give it the same, and start the worker again`;
+  if (services === undefined) return hashFiles(listNamedFiles(command ?? '', folder));
+  const planFiles = services.flatMap((plan) => listFilesOfPlan(plan, folder));
+  const state = askGit('rev-parse') + askGit('diff-index', '--patch', '--full-index');
+  return [...hashFiles([file, ...listServiceSources(program), ...planFiles]), [GIT, hash('sha256', state)]];
 }
 
 function listFilesOfPlan(plan: ProcessPlan, folder: string): readonly string[] {
@@ -126,8 +101,4 @@ function askGit(...words: readonly string[]): string {
     encoding: 'latin1',
   });
   return status === 0 ? stdout : '';
-}
-
-function hash(content: Buffer | string): string {
-  return createHash('sha256').update(content).digest('hex');
 }

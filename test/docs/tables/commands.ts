@@ -1,7 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Argv, Options } from 'yargs';
-import { ALL_GROUPS } from '../../../src/cli/commands/all-commands.ts';
-import { type Command as Declaration, type GlobalFlags, getCommandName } from '../../../src/cli/flags.ts';
+import { listCommands } from '../../../src/cli/commands/all-commands.ts';
+import { getCommandName } from '../../../src/cli/flags.ts';
+import type { Command as Declaration, GlobalFlags } from '../../../src/cli/product.ts';
+import { PRODUCTS } from '../../../src/entries/command.ts';
 import { code, plain, table } from './table.ts';
 
 /** How the pages call the program; `$0` and `./Application` in its own texts. */
@@ -24,7 +26,7 @@ interface Command {
   readonly epilogue: string;
 }
 
-const GROUPS = ALL_GROUPS.map(({ title, parent, commands }) => ({
+const GROUPS = (await listCommands(PRODUCTS)).groups.map(({ title, parent, commands }) => ({
   title,
   commands: commands.map((command) => read(command, parent)),
 }));

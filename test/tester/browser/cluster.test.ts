@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { runInMacrotask } from '../../../src/base/os/run-in-macrotask.ts';
-import { runAndWriteReport } from '../../../src/cli/run/write-run-report.ts';
+import { runAndWriteServicesReport } from '../../../src/tester/services/report/write-services-report.ts';
 import { axe, barriers } from '../../browser/barriers.ts';
 import { inBrowser, openAt } from '../../browser/page.ts';
 import { CLUSTER_FILES, formatCluster, loadCluster } from '../services/hosting/small-cluster.ts';
@@ -13,7 +13,7 @@ inBrowser(
     const store = `console.log(${JSON.stringify(MARKUP)});${CLUSTER_FILES['store.js']}`;
     const testcase = loadCluster(t, formatCluster('NO_SYNC: db1 db2 db3'), { 'store.js': store });
     const file = await runInMacrotask(() =>
-      runAndWriteReport(testcase, testcase.build(1), dirname(testcase.file), 'again'),
+      runAndWriteServicesReport(testcase, testcase.build(1), dirname(testcase.file), 'again'),
     );
     const { page, complaints } = await openAt(`file://${file}`, { width: 1280, height: 720 });
     const headline = await page.locator('[data-headline]').innerText();

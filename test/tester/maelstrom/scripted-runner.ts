@@ -1,8 +1,13 @@
 import type { RunVerdicts } from '../../../src/runner/run/judge-run.ts';
 import { runAndJudge } from '../../../src/runner/run/judge-run.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';
-import type { ProgramOptions, ProgramRunner, SteppedProgram } from '../../../src/scenario/stepped-program.ts';
 import type { TraceEvent } from '../../../src/sim/trace/event.ts';
+import { withRunner } from '../../../src/tester/maelstrom/maelstrom-hosting.ts';
+import type {
+  ProgramOptions,
+  ProgramRunner,
+  SteppedProgram,
+} from '../../../src/tester/maelstrom/stepped-program.ts';
 import { readScenarioFile } from '../../../src/tester/scenario/read.ts';
 
 type Body = { readonly [name: string]: unknown };
@@ -88,10 +93,7 @@ export function runScripted(
   const text = JSON.stringify({ title: 'x', protocol: { command: './node', speaks: 'maelstrom' }, ...file });
   const runner = new ScriptedRunner(node);
   const built = readScenarioFile(text, 'x.json').build(seed);
-  const scenario: Scenario = {
-    ...built,
-    protocol: { file: './node', speaks: 'maelstrom', ...built.protocol, runner },
-  };
+  const scenario: Scenario = withRunner(built, './node', runner);
   const events: TraceEvent[] = [];
   return { ...runAndJudge(scenario, (event) => void events.push(event)), events, runner };
 }

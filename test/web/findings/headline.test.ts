@@ -17,7 +17,9 @@ const read = (file: string) => readFileSync(join(testcases, file), 'utf8');
 /** Returns the original run, and a function that forks it. */
 function open(file: string, text = read(file), nodeFile?: string) {
   const withNode = nodeFile && loadTestcase(join(testcases, file), { protocol: nodeFile }).build(1);
-  const session = new Session((request) => buildRequested(request, { buildWithNode: () => withNode }));
+  const session = new Session((request) =>
+    buildRequested(request, undefined, { buildWithNode: () => withNode }),
+  );
   const play = (changes) => {
     const { run, film } = session.open({ file, text, seed: 1, changes });
     return { playback: film, ...session.getFindings(run) };

@@ -4,7 +4,8 @@
  */
 import type { Argv } from 'yargs';
 import { STANDARD_INPUT } from '../../../cli/arguments.ts';
-import { defineCommand, type GlobalFlags, textFlag } from '../../../cli/flags.ts';
+import { defineCommand, textFlag } from '../../../cli/flags.ts';
+import type { GlobalFlags } from '../../../cli/product.ts';
 import { DEFAULT_STORAGE, STORAGES } from '../../server/storage/engine.ts';
 import { declareNodeAddressFlags } from './client.ts';
 

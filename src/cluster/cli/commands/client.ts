@@ -1,6 +1,7 @@
 /** Declares the commands that send requests to a running cluster. They are implemented in `cluster/cli/client`. */
 import type { Argv } from 'yargs';
-import { defineCommand, type GlobalFlags, switchFlag, textFlag } from '../../../cli/flags.ts';
+import { defineCommand, switchFlag, textFlag } from '../../../cli/flags.ts';
+import type { GlobalFlags } from '../../../cli/product.ts';
 import { readEnvironmentVariable } from '../environment.ts';
 
 /** Default addresses of the first three nodes of a local cluster. Only one of them has to be reachable. */

@@ -1,7 +1,8 @@
 /** Generates the flags of `serve` and `cluster` from the table of settings in `cluster/server/node-settings.ts`. */
 import type { Argv, Options } from 'yargs';
 import { joinWithOr } from '../../../base/lib/words.ts';
-import { type GlobalFlags, textFlag } from '../../../cli/flags.ts';
+import { textFlag } from '../../../cli/flags.ts';
+import type { GlobalFlags } from '../../../cli/product.ts';
 import { toKebabCase } from '../../server/configuration.ts';
 import { NODE_SETTINGS, type NodeSetting } from '../../server/node-settings.ts';
 import { BOOLEAN_TYPE } from '../../server/value-types.ts';

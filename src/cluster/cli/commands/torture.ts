@@ -10,6 +10,7 @@ import {
   textFlagWithDefault,
 } from '../../../cli/flags.ts';
 import { parseSeed } from '../../../cli/parse-number.ts';
+import { openLoader } from '../../../cli/product.ts';
 import { locateTestcase } from '../../../runner/open/examples.ts';
 import { DEFAULT_STORAGE, STORAGES } from '../../server/storage/engine.ts';
 
@@ -45,12 +46,12 @@ export const tortureCommand = defineCommand({
           ['torture storm.yaml --time 60s --nodes 5', 'run a scenario of your own for a minute'],
         ),
       ),
-  run: async ({ scenario, nodes, time, seed, storage, out, keep, compare, color }) => {
+  run: async ({ scenario, nodes, time, seed, storage, out, keep, compare, color }, products) => {
     if (scenario === undefined) throw badUsage('missing argument: a scenario file');
     if (!STORAGES.some((storageName) => storageName === storage))
       throw badUsage(`--storage is '${storage}'; allowed: ${STORAGES.join(', ')}`);
     const { runTorture } = await import('../torture/torture.ts');
-    const verdict = await runTorture({
+    const flags = {
       file: locateTestcase(scenario),
       nodeCount: nodes === undefined ? undefined : parseInteger(nodes, '--nodes', 1, MAX_NODES),
       timeMs: time === undefined ? undefined : parseDuration(time, '--time'),
@@ -60,7 +61,7 @@ export const tortureCommand = defineCommand({
       keep,
       compare,
       color,
-    });
-    return EXIT_BY_VERDICT[verdict];
+    };
+    return EXIT_BY_VERDICT[await runTorture(flags, await openLoader(products))];
   },
 });

@@ -1,12 +1,15 @@
 /** The `torture` command: runs a scenario on real node processes, and checks it like a simulated run. */
+
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type ExitStatus, getWorstStatus } from '../../../base/os/exit-status.ts';
 import { APPLICATION_FILE, applicationCommand } from '../../../base/os/home.ts';
 import { quotePath } from '../../../base/os/quote.ts';
-import { badInput } from '../../../base/os/user-error.ts';
+import { badInput, badUsage } from '../../../base/os/user-error.ts';
 import { out } from '../../../cli/output.ts';
 import { choosePaint } from '../../../cli/paint.ts';
+import type { RunFlags } from '../../../cli/run/run-testcases.ts';
+import type { Loader } from '../../../runner/open/load.ts';
 import { formatScenario } from '../../../runner/open/parse/format-scenario.ts';
 import { formatRunCommand } from '../../../runner/open/run-command.ts';
 import { runTestcase } from '../../../runner/open/run-testcase.ts';
@@ -23,7 +26,6 @@ import type { Scenario } from '../../../scenario/scenario.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
 import { NODE_WORDING } from '../../../sim/trace/format/wording.ts';
 import { RunMeasurer } from '../../../store/facts/run-measurer.ts';
-import { loadTestcase, loadTestcases } from '../../../tester/load.ts';
 import { DEFAULT_STORAGE } from '../../server/storage/engine.ts';
 import { mergeTraces, type ReplayedProcessRun } from '../../torture/merge-traces.ts';
 import { planTorture } from '../../torture/plan.ts';
@@ -64,7 +66,7 @@ interface RealRun extends TortureResult {
 }
 
 /** Runs one scenario on real processes, prints the verdicts of its checkers, and returns the worst. */
-export async function runTorture(flags: TortureFlags): Promise<Verdict> {
+export async function runTorture(flags: TortureFlags, { loadTestcase }: Loader): Promise<Verdict> {
   const testcase = loadTestcase(flags.file);
   const { seed = testcase.seed } = flags;
   const scenario = await withUserErrors(flags.file, () => planTorture(testcase.build(seed), flags));
@@ -95,14 +97,13 @@ export async function runTorture(flags: TortureFlags): Promise<Verdict> {
 }
 
 /** Implements `run --live`: runs each scenario on real processes and in the simulator, and compares them. */
-export async function tortureAll(
-  paths: readonly string[],
-  flags: Pick<TortureFlags, 'seed' | 'outFolder' | 'color'>,
-): Promise<ExitStatus> {
+export async function tortureAll(flags: RunFlags, loader: Loader): Promise<ExitStatus> {
+  const refused = (['loss', 'set', 'protocol'] as const).find((name) => flags[name] !== undefined);
+  if (refused !== undefined) throw badUsage(`--${refused} is for simulated runs; leave out --live`);
   const defaults = { nodeCount: undefined, timeMs: undefined, storage: DEFAULT_STORAGE, keep: false };
   const verdicts: Verdict[] = [];
-  for (const { file } of loadTestcases(paths))
-    verdicts.push(await runTorture({ ...defaults, ...flags, file, compare: true }));
+  for (const { file } of loader.loadTestcases(flags.paths))
+    verdicts.push(await runTorture({ ...defaults, ...flags, file, compare: true }, loader));
   return getWorstStatus(verdicts);
 }
 

@@ -24,7 +24,7 @@ const INDENT = '  ';
 const HOST_COUNT = MAX_HOST_COUNT;
 
 /** Returns the text of `help scenario`, with one unwrapped line per field. */
-export function formatScenarioHelp(fields: ExtensionFields): string {
+export function formatScenarioHelp(fields?: ExtensionFields): string {
   const outline = createOutline(createFileSchema(HOST_COUNT, fields));
   const entrySchemas = Object.entries(createEntrySchemas(HOST_COUNT));
   return [
@@ -51,7 +51,7 @@ export function formatScenarioHelp(fields: ExtensionFields): string {
 }
 
 /** Returns the JSON Schema of scenario files, for completion and validation in editors. */
-export function scenarioJsonSchema(fields: ExtensionFields): Json {
+export function scenarioJsonSchema(fields?: ExtensionFields): Json {
   return {
     $schema: JSON_SCHEMA_DIALECT,
     title: 'Orrery scenario',

@@ -1,9 +1,8 @@
+import type { FileExtension } from '../../../scenario/file/scenario-fields.ts';
 import type { CustomProtocol } from '../../../scenario/protocol-program.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
-import type { Baseline } from '../../../tester/plan/baseline.ts';
-import type { BaselineNeeds } from '../../../tester/scenario/expand/baseline.ts';
-import { type ParsedScenarioFile, readScenarioFile } from '../../../tester/scenario/read.ts';
-import { readTestcase } from '../../open/parse/testcase.ts';
+import { readScenarioFile } from '../../open/parse/scenario-file.ts';
+import { type ParsedTestcase, readTestcase } from '../../open/parse/testcase.ts';
 import { changeScenario } from '../recording/change-scenario.ts';
 import type { RunRequest } from './simulator.ts';
 
@@ -15,7 +14,7 @@ interface Server {
    * @param isInText whether the testcase names the node, and so has its settings
    */
   readonly buildWithNode: (file: string | undefined, isInText: boolean) => Scenario | undefined;
-  readonly measure: (build: (seed: number) => Scenario, needs: BaselineNeeds) => Baseline;
+  readonly buildMeasured: (attach: (scenario: Scenario) => Scenario) => Scenario | undefined;
 }
 
 /**
@@ -23,11 +22,9 @@ interface Server {
  * custom protocol, if any.
  * @throws ScenarioError if the testcase or a change is invalid
  */
-export function buildRequested(
-  { file, text, seed, changes, protocol }: RunRequest,
-  served?: Server,
-): Scenario {
-  const { build, baselineNeeds, ownNode }: ParsedScenarioFile = readTestcase(text, file, readScenarioFile);
+export function buildRequested(request: RunRequest, extension?: FileExtension, served?: Server): Scenario {
+  const { seed, changes, protocol } = request;
+  const { build, ownNode } = readRequested(request, extension);
   const nodeFile = protocol ?? ownNode?.file;
   const withNode = served?.buildWithNode(nodeFile, ownNode !== undefined);
   if (withNode !== undefined) return changeScenario(withNode, changes);
@@ -38,6 +35,9 @@ export function buildRequested(
     const program = served?.protocol?.file === named.file ? served.protocol.program : undefined;
     return { ...scenario, protocol: { ...named, ...(program && { program }) } };
   };
-  const baseline = baselineNeeds && served?.measure((runSeed) => addProgram(build(runSeed)), baselineNeeds);
-  return changeScenario(addProgram(build(seed, baseline)), changes);
+  return changeScenario(served?.buildMeasured(addProgram) ?? addProgram(build(seed)), changes);
+}
+
+export function readRequested({ file, text }: RunRequest, extension?: FileExtension): ParsedTestcase {
+  return readTestcase(text, file, () => readScenarioFile(text, file, extension));
 }

@@ -32,8 +32,11 @@ export type TaskHandler = Pick<Executor<unknown, unknown, unknown>, 'run'>;
 /** After this message, the next one is a job again. */
 export const END_OF_JOB = 'end-of-job';
 
+/** Tells a worker to read a job and one task from its standard input, and to print the result. Its parent can then block. */
+export const ONE_TASK_VARIABLE = 'ORRERY_ONE_TASK';
+
 /** Serves the parent process. An error that the user cannot fix is our bug, and ends this process with its stack trace. */
-export function serveTasks<Job>(prepare: (job: Job) => TaskHandler): void {
+export function serveTasks<Job>(prepare: (job: Job) => Promise<TaskHandler>): void {
   // A send only fails if the parent is gone, and then this process ends anyway.
   const post = (message: WorkerMessage): void => void process.send?.(message, undefined, undefined, () => {});
   const send = (message: WorkerMessage): void => {
@@ -52,7 +55,7 @@ export function serveTasks<Job>(prepare: (job: Job) => TaskHandler): void {
     }
     try {
       const result = handler?.run(message, (progress) => send({ kind: 'progress', progress }));
-      handler ??= prepare(message as Job);
+      handler ??= await prepare(message as Job);
       send({ kind: 'reply', result: await result });
     } catch (thrown) {
       const error = toShortage(thrown);

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { compareText } from '../../../base/lib/order.ts';
-import type { TestcaseText } from '../../open/testcase.ts';
+import type { FileHash, TestcaseText } from '../../open/testcase.ts';
 import type { Build } from '../sweep/build.ts';
 import type { Broker } from './broker.ts';
 
@@ -39,8 +39,6 @@ export interface QueuedTestcase extends Omit<TestcaseText, 'text' | 'program'> {
   readonly text?: string;
   readonly hashes?: readonly FileHash[];
 }
-
-export type FileHash = readonly [path: string, hash: string];
 
 /** A search may be busy writing a page for some seconds. */
 const EXPIRY_SECONDS = 30;

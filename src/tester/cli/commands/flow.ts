@@ -3,6 +3,7 @@ import { parseSeed } from '../../../cli/parse-number.ts';
 
 export const flowCommand = defineCommand({
   command: 'flow [testcase]',
+  follows: 'init',
   describe: "generate the requests for race from an application's routes",
   builder: (parser) =>
     parser

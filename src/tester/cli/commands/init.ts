@@ -3,6 +3,7 @@ import { defineCommand, formatExamples, switchFlag } from '../../../cli/flags.ts
 /** The `init` command: writes the first scenario of a project. */
 export const initCommand = defineCommand({
   command: 'init',
+  follows: 'sweep',
   describe: 'write a scenario for the project in this folder, and start it',
   builder: (parser) =>
     parser

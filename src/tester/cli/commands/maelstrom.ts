@@ -8,6 +8,7 @@ import {
   textFlag,
   textFlagWithDefault,
 } from '../../../cli/flags.ts';
+import { claimRun } from '../../../cli/product.ts';
 import { TOPOLOGIES, WORKLOAD_NAMES } from '../../../scenario/maelstrom/call-workload.ts';
 
 const MAX_PORT = 65_535;
@@ -16,6 +17,7 @@ const DEFAULT_NODE_COUNT = '5';
 /** The `maelstrom test` command: simulates a program written for Jepsen's Maelstrom, with the same flags. */
 export const maelstromCommand = defineCommand({
   command: 'maelstrom [action] [args..]',
+  follows: 'check',
   describe: 'test programs that were written for Maelstrom',
   builder: (parser) =>
     parser
@@ -71,12 +73,13 @@ export const maelstromCommand = defineCommand({
           ],
         ),
       ),
-  run: async ({ action, args = [], bin, ...flags }) => {
+  run: async ({ action, args = [], bin, ...flags }, products) => {
     if (action === 'serve') {
       const port = parseInteger(flags.port, '--port', 0, MAX_PORT);
       const { findLatestRun } = await import('../maelstrom/latest-run.ts');
+      const [run, own] = await claimRun(products, { target: findLatestRun(flags.out), seed: undefined });
       const { playInBrowser } = await import('../../../cli/play/play-in-browser.ts');
-      return playInBrowser({ target: findLatestRun(flags.out), seed: undefined, changes: [], port });
+      return (own.play ?? playInBrowser)(run, { changes: [], port });
     }
     if (action !== 'test')
       throw badUsage(

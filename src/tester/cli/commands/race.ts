@@ -15,6 +15,7 @@ import type { RaceDepth } from '../../race/strategies/strategy.ts';
 
 export const raceCommand = defineCommand({
   command: 'race [testcase]',
+  follows: 'flow',
   describe: 'find races and crash bugs in an application, without assertions',
   builder: (parser) =>
     parser

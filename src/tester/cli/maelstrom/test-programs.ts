@@ -6,11 +6,12 @@ import { makeFolder } from '../../../base/os/make-folder.ts';
 import { parseInteger } from '../../../base/os/parse-number.ts';
 import { out } from '../../../cli/output.ts';
 import { parseSeed } from '../../../cli/parse-number.ts';
-import { run } from '../../../cli/run/run.ts';
 import { stringifyYaml } from '../../../runner/open/parse/format-scenario.ts';
 import { formatRunCommand } from '../../../runner/open/run-command.ts';
 import { testcaseName } from '../../../runner/open/testcase-name.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
+import { loadTestcase } from '../../load.ts';
+import { runScenarios } from '../run/run-scenarios.ts';
 import { createScenarioFile, type MaelstromOptions } from './scenario-file.ts';
 
 export interface MaelstromCommandOptions extends Omit<MaelstromOptions, 'program'> {
@@ -39,7 +40,12 @@ export async function runMaelstromTests(options: MaelstromCommandOptions): Promi
   writeFileSync(file, text);
   for (let seed = firstSeed; seed < firstSeed + testCount; seed += 1) {
     const trace = options.logNetSend || options.logNetRecv;
-    const status = await run({ paths: [file], seed, outFolder: options.out, trace, color: options.color });
+    const status = await runScenarios([loadTestcase(file)], {
+      seed,
+      outFolder: options.out,
+      trace,
+      color: options.color,
+    });
     if (options.logStderr) printLogs(join(options.out, testcaseName(file), `${seed}`, 'node-logs'));
     if (status === EXIT.ok) continue;
     out.line(`  explain ${formatRunCommand(file, seed, 'explain')}`);

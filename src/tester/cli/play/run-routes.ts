@@ -1,8 +1,11 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { text as readText } from 'node:stream/consumers';
+import type { ExitStatus } from '../../../base/os/exit-status.ts';
 import { runInMacrotask } from '../../../base/os/run-in-macrotask.ts';
 import type { OpenedRun } from '../../../cli/open-run.ts';
+import { isFromThisPage, type Routes, reply } from '../../../cli/play/http.ts';
 import { parseChanges } from '../../../cli/play/parse-changes.ts';
+import { type PlayOptions, servePage } from '../../../cli/play/play-in-browser.ts';
 import { runKillably } from '../../../cli/play/stop-signals.ts';
 import { recordRun } from '../../../runner/explain/recording.ts';
 import { isUserError } from '../../../runner/open/internal-error.ts';
@@ -14,18 +17,27 @@ import { formatRecordedRun } from '../../../runner/report/recording/recorded-run
 import { playRun } from '../../../runner/run/judge-run.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { findScripts } from '../../plan/scenario.ts';
-import { runsServices } from '../../scenario/runs-services.ts';
 import type { ServicesRun } from '../../services/recording/services-run.ts';
 import { describeServicesRun, recordServices } from '../../services/report/describe-services-run.ts';
 
 export const NO_CHANGES = 'a finding of race runs without faults; edit race.schedule in its scenario instead';
+
+/** Implements `play` for programs. */
+export function playRecorded(
+  run: OpenedRun,
+  options: PlayOptions,
+  finding?: ServicesRun,
+): Promise<ExitStatus> {
+  const routes = new RunRoutes(run, options.changes, finding);
+  return servePage({ run, routes, formatPath: () => 'recorded.html' }, options);
+}
 
 /**
  * HTTP routes of `play` for testcases that the browser cannot simulate, because they use services or external
  * programs. `GET /about.json` describes the testcase; `POST /run` simulates it here, and returns the recorded
  * run.
  */
-export class RunRoutes {
+class RunRoutes implements Routes {
   readonly #run: OpenedRun;
   /** The faults that the user has added on the command line. The page starts with them. */
   readonly #changes: readonly ScenarioChange[];
@@ -39,11 +51,10 @@ export class RunRoutes {
     this.#changes = changes;
   }
 
-  /** Handles the request and returns true, or returns false if it is not for one of these routes. */
   handle(request: IncomingMessage, response: ServerResponse): boolean {
     if (request.method === 'GET' && request.url === '/about.json') {
       const { name, scenario } = this.#run;
-      const about = { name, changes: this.#changes, runsServices: runsServices(scenario) };
+      const about = { name, changes: this.#changes, runsServices: scenario.system !== undefined };
       reply(response, 200, 'application/json', JSON.stringify(about));
       return true;
     }
@@ -75,28 +86,8 @@ export class RunRoutes {
 }
 
 function recordAsJson(scenario: Scenario, file: string): string {
-  if (!runsServices(scenario))
+  if (scenario.system === undefined)
     return formatRecordedRun(describeRecording(recordRun(scenario), formatScenario(scenario)));
   const { recording, traffic } = recordServices(scenario);
   return JSON.stringify(describeServicesRun(recording, file, { traffic }));
-}
-
-/** Any port is allowed in `Host`, since a tunnel may forward a different one. */
-export function isForLoopback({ headers }: Pick<IncomingMessage, 'headers'>): boolean {
-  return /^(127\.0\.0\.1|localhost|\[::1\])(:\d+)?$/.test(headers.host ?? '');
-}
-
-/**
- * Guards against CSRF and DNS rebinding. Any website can send requests to loopback, but only this server's
- * own page may start programs.
- */
-export function isFromThisPage({ headers }: IncomingMessage): boolean {
-  const { host, origin } = headers;
-  // Browsers do not let another site send JSON without a CORS preflight, which this server never approves.
-  const isJson = headers['content-type'] === 'application/json';
-  return isJson && isForLoopback({ headers }) && origin === `http://${host}`;
-}
-
-export function reply(response: ServerResponse, status: number, contentType: string, text: string): void {
-  response.writeHead(status, { 'content-type': contentType, 'cache-control': 'no-store' }).end(text);
 }

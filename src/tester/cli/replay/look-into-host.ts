@@ -6,6 +6,7 @@ import { EXIT, type ExitStatus } from '../../../base/os/exit-status.ts';
 import { quote } from '../../../base/os/quote.ts';
 import { badUsage } from '../../../base/os/user-error.ts';
 import { err, out, warn } from '../../../cli/output.ts';
+import type { ReplayOptions } from '../../../cli/replay/replay.ts';
 import type { StoryLine } from '../../../runner/explain/steps/line.ts';
 import type { Paint } from '../../../runner/report/terminal/paint.ts';
 import { formatLabeledRows, type LabeledRow } from '../../../runner/report/terminal/table.ts';
@@ -16,19 +17,11 @@ import { runOnHost } from '../../services/inspect/run-on-host.ts';
 import { type SavedHost, saveHost } from '../../services/inspect/save-host.ts';
 import { listGdbArguments } from '../../services/native/inspect/gdb.ts';
 
-export interface LookOptions {
-  readonly until: number | undefined;
-  /** A line of the shell. */
-  readonly exec?: string | undefined;
-  /** A folder. */
-  readonly save?: string | undefined;
-}
-
 export function lookIntoHost(
   scenario: Scenario,
   node: number | undefined,
   step: StoryLine | undefined,
-  options: LookOptions,
+  options: ReplayOptions,
   paint: Paint,
 ): ExitStatus {
   const names = listHostNames(scenario);

@@ -1,4 +1,5 @@
-import { type Failure, identifyRow } from '../../../runner/explain/identity/failures.ts';
+import { formatKeyLine } from '../../../cli/run/run-testcases.ts';
+import { identifyRow } from '../../../runner/explain/identity/failures.ts';
 import { chooseRowToExplain, recordRun } from '../../../runner/explain/recording.ts';
 import { explainFailure } from '../../../runner/explain/story.ts';
 import { formatRunCommand } from '../../../runner/open/run-command.ts';
@@ -63,8 +64,4 @@ export function formatFailedRun(
     ],
     told: ofCluster && failed,
   };
-}
-
-export function formatKeyLine({ identity }: Failure, paint: Paint): string {
-  return `  ${paint.faint('key')}  ${formatKey(identity)}`;
 }

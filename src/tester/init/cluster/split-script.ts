@@ -2,9 +2,9 @@
 
 import { posix } from 'node:path';
 import { attempt } from '../../../base/lib/attempt.ts';
+import { isWithin } from '../../../base/os/is-within.ts';
 import { quoteWord, splitCommand } from '../../../systems/process/command-words.ts';
 import { tryFindProgram } from '../../../systems/process/find-program.ts';
-import { isWithin } from '../../services/native/project.ts';
 import { type Application, createDraft, type Draft, toServiceName } from '../draft.ts';
 import type { Folder } from '../folder.ts';
 import { joinWords, toCommand } from '../shell-line.ts';

@@ -10,7 +10,7 @@ import { tellServices } from './tell-services.ts';
 import { listDelays, rankDelays } from './trail/delays.ts';
 
 /** The trace of services has only bytes, so their failures are told from what they do with sockets and files. */
-export const SERVICES_EXPLAINER: Explainer = {
+export const SERVICES_EXPLAINER: Omit<Explainer, 'formatColumns' | 'formatLeadUp'> = {
   observe: observeRun,
   tell: tellServices,
   needsTrail: ({ workload }, checker) => checker === 'acknowledged-writes' && workload?.target !== undefined,

@@ -9,13 +9,13 @@ import { maskSecrets } from '../../../base/os/secrets.ts';
 import { badInput, UserError } from '../../../base/os/user-error.ts';
 import type { Testcase, TestcaseText } from '../../../runner/open/testcase.ts';
 import { type CodeFacts, mergeCodeFacts } from '../../../runner/search/pool/code-facts.ts';
+import { ONE_TASK_VARIABLE } from '../../../runner/search/pool/serve-tasks.ts';
 import { findPlace } from '../../../scenario/fields/positions.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { readYaml } from '../../../scenario/yaml/yaml-text.ts';
 import type { RoundChoice } from '../../nemesis/plan/expand.ts';
 import type { Baseline } from '../../plan/baseline.ts';
 import type { BaselineNeeds } from '../../scenario/expand/baseline.ts';
-import { runsServices } from '../../scenario/runs-services.ts';
 import { BASELINE_SEED, measureBaseline } from '../baseline/measure-baseline.ts';
 import { rescueLogs } from '../report/rescue-logs.ts';
 import { createProgressNotes } from './progress-notes.ts';
@@ -32,8 +32,8 @@ declare module '../../../runner/open/testcase.ts' {
     readonly measureHere?: (outFolder?: string) => Baseline;
     /** Has `measure` find the baseline of services, unless it is known. */
     readonly measureWith?: (measure: (source: TestcaseText) => Promise<Baseline>) => Promise<void>;
-    /** Set if it has a baseline: what that must find out, and `source` without it. */
-    readonly unmeasured?: { readonly needs: BaselineNeeds; readonly source: TestcaseText };
+    /** Set if it has a baseline: what that must find out. */
+    readonly baselineNeeds?: BaselineNeeds;
   }
 }
 
@@ -41,8 +41,14 @@ export type UnmeasuredTestcase = Omit<Testcase, 'build'> & {
   readonly build: (seed: number, baseline?: Baseline, choice?: RoundChoice) => Scenario;
 };
 
-/** Tells a worker process to read a testcase from its standard input, and to print its baseline. */
-export const MEASURE_VARIABLE = 'ORRERY_MEASURE_BASELINE';
+export interface BaselineJob {
+  readonly search: 'baseline';
+  /** An interrupted baseline saves its logs below this folder. */
+  readonly outFolder?: string | undefined;
+  /** No later run can use its snapshots. */
+  readonly isAlone?: true;
+}
+
 const SLOW_BASELINE_MS = 20_000;
 
 export function withMeasurement(testcase: UnmeasuredTestcase, needs: BaselineNeeds): Testcase {
@@ -59,14 +65,15 @@ export function withMeasurement(testcase: UnmeasuredTestcase, needs: BaselineNee
     baseline = describeObstacle(maskBaseline(measured), source);
     return baseline;
   };
-  const hasServices = (): boolean => runsServices(testcase.build(BASELINE_SEED));
+  const hasServices = (): boolean => testcase.build(BASELINE_SEED).system !== undefined;
   const getBaseline = (): Baseline => {
     baseline ??= !isInMacrotask() && hasServices() ? measureInWorker(source) : measureHere();
     return baseline;
   };
   return {
     ...testcase,
-    unmeasured: { needs, source },
+    unmeasured: source,
+    baselineNeeds: needs,
     measureHere,
     isBlocked: () => getBaseline().obstacle !== undefined,
     measureWith: async (measure) => {
@@ -87,17 +94,17 @@ function measureInWorker(source: TestcaseText): Baseline {
     process.execPath,
     [...WORKER_FLAGS, APPLICATION_FILE, 'sweep-worker'],
     {
-      input: JSON.stringify(source),
-      env: { ...process.env, [MEASURE_VARIABLE]: '1' },
+      input: JSON.stringify([{ search: 'baseline', isAlone: true } satisfies BaselineJob, source]),
+      env: { ...process.env, [ONE_TASK_VARIABLE]: '1' },
       encoding: 'utf8',
       maxBuffer: Infinity,
     },
   );
   if (status === EXIT.undecided || status === EXIT.badInput) throw new UserError(status, stderr.trim());
   if (status !== 0) throw createMeasurementError(source.file, stderr?.trim() || `${signal}`);
-  const { baseline, code } = JSON.parse(stdout) as { baseline: Baseline; code?: CodeFacts };
+  const { result, code } = JSON.parse(stdout) as { result: Baseline; code?: CodeFacts };
   mergeCodeFacts(code);
-  return baseline;
+  return result;
 }
 
 export function createMeasurementError(file: string, reason: string): Error {

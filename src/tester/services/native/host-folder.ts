@@ -2,6 +2,7 @@
  * The real folder that holds what a host has of its own. The tracer shows it to the program in place of `/srv`,
  * `/tmp` and some other paths; see `tracer/fs/README.md`.
  */
+
 import { execFileSync } from 'node:child_process';
 import {
   chmodSync,
@@ -20,9 +21,10 @@ import {
 } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join, relative, resolve } from 'node:path';
+import { isWithin } from '../../../base/os/is-within.ts';
 import { getLauncher } from '../../../systems/process/launcher.ts';
 import { ProgramError } from '../../../systems/process/program-error.ts';
-import { isWithin, PROJECT_MOUNT, type Project, toMountedPath } from './project.ts';
+import { PROJECT_MOUNT, type Project, toMountedPath } from './project.ts';
 
 /** Starts the target of a link that stands for a real file or folder. Must match `tracer/fs/fs.h`. */
 const PLACEHOLDER = '/./././.';

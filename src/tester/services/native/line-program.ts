@@ -1,5 +1,5 @@
-import type { ProgramStep, SteppedProgram } from '../../../scenario/stepped-program.ts';
 import { LineSplitter } from '../../../systems/process/line-splitter.ts';
+import type { ProgramStep, SteppedProgram } from '../../maelstrom/stepped-program.ts';
 import type { ProgramPlan } from './program-plan.ts';
 import { TracedProgram } from './traced-program.ts';
 

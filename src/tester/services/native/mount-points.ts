@@ -2,12 +2,14 @@
  * Gives a host the absolute paths that its program would have in a container. Each lies at the same path in the host's
  * folder: a volume as a folder, and a mount as a link into the view of the project, so that both names show one file.
  */
+
 import { existsSync, lstatSync, mkdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { isWithin } from '../../../base/os/is-within.ts';
 import { ProgramError } from '../../../systems/process/program-error.ts';
 import type { CommandPlan } from '../../plan/services.ts';
 import { type HostFolder, removeTree } from './host-folder.ts';
-import { isWithin, type Project, toViewPath } from './project.ts';
+import { type Project, toViewPath } from './project.ts';
 
 /** Lists the paths that the tracer takes from the host's folder. Must match `tracer/fs/mounts.c`. */
 const MOUNT_LIST = 'mount-list';

@@ -10,11 +10,11 @@ import {
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { isErrorLine } from '../../../base/lib/error-cause.ts';
-import type { ProgramOptions, ProgramRunner, SteppedProgram } from '../../../scenario/stepped-program.ts';
 import { resolveWords, splitCommand } from '../../../systems/process/command-words.ts';
 import { createEnvironment } from '../../../systems/process/environment.ts';
 import { findProgram } from '../../../systems/process/find-program.ts';
 import { getLauncher } from '../../../systems/process/launcher.ts';
+import type { ProgramOptions, ProgramRunner, SteppedProgram } from '../../maelstrom/stepped-program.ts';
 import { findTracer } from './find-tracer.ts';
 import { LineProgram } from './line-program.ts';
 import { getDefaultLimits, type ProgramPlan } from './program-plan.ts';

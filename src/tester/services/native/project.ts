@@ -1,6 +1,8 @@
 /** Finds the part of the user's files of which each host of a server gets a private view. */
+
 import { existsSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
+import { isWithin } from '../../../base/os/is-within.ts';
 import { ProgramError } from '../../../systems/process/program-error.ts';
 
 /** Where a program sees its project. Must match `tracer/fs/mounts.c`. */
@@ -55,10 +57,6 @@ export function findProject(folder: string, words: readonly string[]): Project {
 /** Returns what may be a path in some arguments or variables, such as `b` and `c` in `--a=b:c`. */
 export function listPossiblePaths(words: readonly string[]): readonly string[] {
   return words.flatMap((word) => [word, ...word.split(/[=:\s]/)]).filter((path) => path !== '');
-}
-
-export function isWithin(path: string, folder: string): boolean {
-  return path === folder || path.startsWith(folder === '/' ? '/' : `${folder}/`);
 }
 
 /** Returns the path under which a program sees a real file. */

@@ -1,7 +1,10 @@
 import { cut } from '../../../base/lib/readable-text.ts';
 import type { Paint } from '../../../runner/report/terminal/paint.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
-import type { TrafficStory } from '../explain/traffic/traffic-story.ts';
+import { observeRun } from '../explain/observe-run.ts';
+import { describeTraffic } from '../explain/traffic/describe-traffic.ts';
+import { type TrafficStory, tellTraffic } from '../explain/traffic/traffic-story.ts';
 
 /** The width that the columns share. A line has one entry, so that may reach into the next column. */
 const TOTAL_WIDTH = 88;
@@ -44,4 +47,14 @@ export function formatTrafficStory(
     }),
     ...notes.map((note) => paint.faint(`  (${note})`)),
   ];
+}
+
+/**
+ * Reruns services, and formats the requests and statements before an error.
+ * @param testError the message of a test's error, if the run itself has none
+ */
+export function formatLastTraffic(scenario: Scenario, paint: Paint, testError = ''): readonly string[] {
+  const run = observeRun(scenario);
+  const message = run.outcome instanceof Error ? run.outcome.message : testError;
+  return formatTrafficStory(tellTraffic(describeTraffic(run, message)), paint);
 }

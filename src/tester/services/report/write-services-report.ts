@@ -1,7 +1,9 @@
+import { formatRunCommand } from '../../../runner/open/run-command.ts';
 import { pageParts } from '../../../runner/report/pages/page-parts.ts';
 import { createFrame, type RunReport, savePage } from '../../../runner/report/pages/write-report.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
 import type { RunTraffic } from '../explain/traffic/run-traffic.ts';
-import { describeServicesRun } from './describe-services-run.ts';
+import { describeServicesRun, recordServices } from './describe-services-run.ts';
 import { formatServicesPage } from './services-page.ts';
 
 export interface ServicesReport extends RunReport {
@@ -20,4 +22,15 @@ export function writeServicesReport(folder: string, report: ServicesReport): str
   const run = describeServicesRun(recording, scenarioFile, { checker: story?.checker, traffic });
   const runJson = run.traffic.exchanges.length <= MAX_EXCHANGES ? JSON.stringify(run) : undefined;
   return savePage(folder, formatServicesPage(run, createFrame(report, folder, runJson), pageParts()));
+}
+
+/** Reruns a testcase, writes `report.html` to the run's output folder, and returns its path. */
+export function runAndWriteServicesReport(
+  testcase: RunReport['testcase'],
+  scenario: Scenario,
+  folder: string,
+  command: string,
+): string {
+  const playCommand = formatRunCommand(testcase, scenario.seed, 'play');
+  return writeServicesReport(folder, { testcase, command, playCommand, ...recordServices(scenario) });
 }

@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import test from 'ava';
 import { must } from '../../../../src/base/lib/assert.ts';
+import { createLoader } from '../../../../src/runner/open/load.ts';
 import { judgeRun } from '../../../../src/runner/run/judge-run.ts';
 import type { CheckerName } from '../../../../src/scenario/expectation.ts';
 import type { Settings } from '../../../../src/store/node/settings.ts';
-import { loadTestcases } from '../../../../src/tester/load.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
 
 interface Defence {
@@ -55,7 +55,7 @@ const SEEDS = 8;
 
 for (const { title, testcase, without, broken } of DEFENCES) {
   test(title, async (t) => {
-    const [found] = loadTestcases([join(repositoryRoot, 'testcases', `${testcase}.yaml`)]);
+    const [found] = createLoader().loadTestcases([join(repositoryRoot, 'testcases', `${testcase}.yaml`)]);
     const { seed, build } = must(found, testcase);
     const breaks = (nth: number) => {
       const scenario = build(seed + nth);

@@ -2,6 +2,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { runAndJudge } from '../../../../src/runner/run/judge-run.ts';
 import { WORKLOAD_NAMES } from '../../../../src/scenario/maelstrom/call-workload.ts';
+import { withRunner } from '../../../../src/tester/maelstrom/maelstrom-hosting.ts';
 import { readScenarioFile } from '../../../../src/tester/scenario/read.ts';
 import { CommandRunner } from '../../../../src/tester/services/native/program-runner.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
@@ -38,10 +39,7 @@ export function playWorkload(
   };
   const scenario = readScenarioFile(JSON.stringify(file), `${workload}.json`).build(seed);
   const runner = new CommandRunner(words, folder);
-  const { judged, digest } = runAndJudge({
-    ...scenario,
-    protocol: { file: words, speaks: 'maelstrom', ...scenario.protocol, runner },
-  });
+  const { judged, digest } = runAndJudge(withRunner(scenario, words, runner));
   const wrong = judged.rows.filter(({ met }) => !met).map(({ checker, seen }) => `${checker}: ${seen}`);
   return { workload, wrong, digest };
 }

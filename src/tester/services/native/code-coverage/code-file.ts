@@ -1,11 +1,13 @@
 /** Decides how an executable or a library is measured, and reads it once in each worker. */
+
 import { createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { attempt } from '../../../../base/lib/attempt.ts';
 import { memoize } from '../../../../base/lib/memoize.ts';
+import { isWithin } from '../../../../base/os/is-within.ts';
 import type { GapReason } from '../../../../runner/search/pool/code-facts.ts';
-import { isWithin, type Project } from '../project.ts';
+import type { Project } from '../project.ts';
 import { readSymbols, readTextSection, runTool } from './binutils.ts';
 import { Breakpoints } from './breakpoints.ts';
 import { readLineTable } from './line-table.ts';

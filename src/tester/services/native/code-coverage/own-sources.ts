@@ -1,8 +1,10 @@
 /** Decides which source files are a project's own, as opposed to dependencies, generated code and tests. */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
+import { isWithin } from '../../../../base/os/is-within.ts';
 import { unlessSystemError } from '../../../../base/os/system-error.ts';
-import { isWithin, PROJECT_MOUNT, type Project } from '../project.ts';
+import { PROJECT_MOUNT, type Project } from '../project.ts';
 
 const DEPENDENCY =
   /(^|\/)(node_modules|(site|dist)-packages|vendor(ed)?|(third|3rd)[-_]?party|extern(al)?|_?deps|subprojects|vcpkg_installed|pkg\/mod|lib\/python[\d.]+)\//i;

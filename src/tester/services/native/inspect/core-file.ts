@@ -12,10 +12,10 @@ import {
 } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { must } from '../../../../base/lib/assert.ts';
+import { isWithin } from '../../../../base/os/is-within.ts';
 import { openDescriptor } from '../../../../base/os/open-descriptor.ts';
 import { unlessSystemError } from '../../../../base/os/system-error.ts';
 import type { CoreFile } from '../../kernel/program.ts';
-import { isWithin } from '../project.ts';
 
 export interface StoppedThread {
   /** The IDs that the program knows for the thread and for its process. */

@@ -7,7 +7,7 @@ import { PLAIN } from '../../../../../src/runner/report/terminal/paint.ts';
 import { judgeRun } from '../../../../../src/runner/run/judge-run.ts';
 import { groupActs } from '../../../../../src/runner/shrink/act-groups.ts';
 import { loadTestcase } from '../../../../../src/tester/load.ts';
-import { formatLastTraffic } from '../../../../../src/tester/services/report/lead-up.ts';
+import { formatLastTraffic } from '../../../../../src/tester/services/report/traffic-story.ts';
 import { repositoryRoot } from '../../../../tidy/repository.ts';
 import { writeProject } from '../run-project.ts';
 

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { ProgramStep } from '../../../../../src/scenario/stepped-program.ts';
+import type { ProgramStep } from '../../../../../src/tester/maelstrom/stepped-program.ts';
 import { findTracer } from '../../../../../src/tester/services/native/find-tracer.ts';
 import { HostFolder } from '../../../../../src/tester/services/native/host-folder.ts';
 import { LineProgram } from '../../../../../src/tester/services/native/line-program.ts';

@@ -1,0 +1,1 @@
+copy-files += cp src/cluster/server/grpc/*.proto dist/ &&
