@@ -1,7 +1,7 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import { serveFile } from '../../src/runner/report/pages/static-folder.ts';
+import { serveFile } from '../../src/base/os/static-folder.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 
 /** Any web server: the built page at a free port of loopback. */

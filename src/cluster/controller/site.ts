@@ -1,4 +1,4 @@
-import { serveFile } from '../../runner/report/pages/static-folder.ts';
+import { serveFile } from '../../base/os/static-folder.ts';
 import type { Exchange } from '../server/rest/route-table.ts';
 
 /** Matches the dashboard's pages and assets: `/live.html`, `/index.html`, `/assets/live-3f2a.js`. */
