@@ -15,8 +15,8 @@ import { RecoveredEntries } from './recovered-entries.ts';
 import { createCorruptError, StorageError } from './storage-error.ts';
 
 // Version 0.1.0 (format 2) has one log table with 32-bit keys, which wrapped around to 0 at index 2^32.
-// Entries from that index on now go to a second table (format 3), and wrapped ones are moved there at startup.
-// A file stays in format 2 until it needs the second table, so that version 0.1.0 can still read it.
+// In format 3, entries from that index on go to a second table, and wrapped ones are moved there at startup.
+// A file without any gets format 3 with its next snapshot, so that it also opens on a full disk.
 const LOW_TABLE_KEY_COUNT = 2 ** 32;
 const LOW_TABLE_FORMAT = 2;
 const TWO_TABLE_FORMAT = 3;
@@ -39,7 +39,7 @@ interface Metadata {
   readonly rows: number;
 }
 
-const EMPTY_METADATA: Metadata = { format: LOW_TABLE_FORMAT, upTo: 0, rows: 0 };
+const EMPTY_METADATA: Metadata = { format: TWO_TABLE_FORMAT, upTo: 0, rows: 0 };
 
 /**
  * A storage engine (`--storage lmdb`) that keeps log entries in LMDB, keyed by index, along with the latest
@@ -116,9 +116,6 @@ export class LmdbEngine implements Engine {
   }
 
   async write(firstIndex: number, entries: readonly LogEntry[]): Promise<void> {
-    // Upgrade the format before the first entry goes to the second table, which version 0.1.0 would miss.
-    if (firstIndex + entries.length > LOW_TABLE_KEY_COUNT && this.#metadata.format === LOW_TABLE_FORMAT)
-      await this.#commitMetadata({ ...this.#metadata, format: TWO_TABLE_FORMAT });
     await this.#commit(() => {
       entries.forEach((entry, offset) => {
         const index = firstIndex + offset;
@@ -132,8 +129,7 @@ export class LmdbEngine implements Engine {
     // A retry must not overwrite the current snapshot, since its entries may be at other positions by now.
     if (upTo !== this.#metadata.upTo || this.#metadata.rows === 0) {
       const rows = await this.#putInChunks(this.#snapshotEntries, encodeSnapshot(upTo, snapshot));
-      const format = upTo > LOW_TABLE_KEY_COUNT ? TWO_TABLE_FORMAT : this.#metadata.format;
-      await this.#commitMetadata({ format, upTo, rows });
+      await this.#commitMetadata({ format: TWO_TABLE_FORMAT, upTo, rows });
     }
     await this.#removeObsolete();
   }
@@ -166,22 +162,12 @@ export class LmdbEngine implements Engine {
     await this.#commitMetadata({ ...this.#metadata, format: TWO_TABLE_FORMAT });
   }
 
-  /**
-   * Commits the metadata, which is what makes a new snapshot current. `#metadata` is updated first, so that a
-   * concurrent update builds on this one.
-   */
+  /** Commits the metadata, which is what makes a new snapshot current. */
   async #commitMetadata(metadata: Metadata): Promise<void> {
-    const previousMetadata = this.#metadata;
+    await this.#commit(() => {
+      this.#meta.put(METADATA_KEY, metadata).catch(ignoreWriteError);
+    });
     this.#metadata = metadata;
-    try {
-      await this.#commit(() => {
-        this.#meta.put(METADATA_KEY, metadata).catch(ignoreWriteError);
-      });
-    } catch (error) {
-      // Roll back, unless a later update has replaced this one.
-      if (this.#metadata === metadata) this.#metadata = previousMetadata;
-      throw error;
-    }
   }
 
   /**

@@ -44,18 +44,17 @@ for (const upTo of [KEYS - 3, KEYS, 3 * KEYS - 6])
     t.is((await recover(folder)).nextIndex, upTo + ENTRIES.length);
   });
 
-test('version 0.1.0 can read a log in LMDB up to the largest index that it supports', async (t) => {
+test('a log in format 2 continues beyond its first table before its next snapshot', async (t) => {
   const folder = temporaryFolder(t);
-  const formatOf = async () => {
-    const { root, meta } = openTables(folder);
-    const state = meta.get('state');
-    await root.close();
-    return (state as { readonly format: number }).format;
-  };
-  await fill(folder, KEYS - 3, ENTRIES.slice(3));
-  t.is(await formatOf(), 2);
-  await fill(folder, KEYS - 3, ENTRIES);
-  t.is(await formatOf(), 3);
+  await fill(folder, KEYS - 3, ENTRIES.slice(0, 2));
+  const { root, meta } = openTables(folder);
+  await meta.put('state', { format: 2, upTo: KEYS - 3, rows: 1 });
+  await root.close();
+  const engine = new LmdbEngine(folder);
+  await engine.write((await engine.recover()).nextIndex, ENTRIES.slice(2));
+  await engine.close();
+  const { entries, nextIndex, corruptCount } = await recover(folder);
+  t.deepEqual([entries, nextIndex, corruptCount], [[createPut(6), ...ENTRIES], KEYS + 3, 0]);
 });
 
 for (const upTo of [0, 70, KEYS - 3, KEYS, KEYS + 2])
