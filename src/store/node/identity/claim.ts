@@ -32,7 +32,7 @@ export class Claim {
   /** The first is the last process that has stored something on this disk. The others have only started. */
   readonly #predecessors: readonly Predecessor[];
   /** For the owners that remember one of those others, which one. */
-  readonly #namedPredecessors = new Map<NodeId, Predecessor & { readonly namedAt: Tick }>();
+  readonly #namedPredecessors = new Map<NodeId, Predecessor>();
   /** When each owner that had already replied was sent a new claim. */
   readonly #askedAgainAt = new Map<NodeId, Tick>();
   readonly #startedAt: Tick;
@@ -142,11 +142,9 @@ export class Claim {
     );
     if (predecessor === undefined) return false;
     if (this.#verdicts.get(from)?.verdict === 'granted') return true;
-    const named = this.#namedPredecessors.get(from);
-    // At first, this may be a late reply to the earlier claim. But version 0.4.0 refuses the new one in the same words.
-    if (named !== undefined && named.process === predecessor.process)
-      return now - named.namedAt < this.#options.settings.suspectAfterTicks;
-    this.#namedPredecessors.set(from, { ...predecessor, namedAt: now });
+    // A late reply to the earlier claim: the `Registrar` never returns the incarnation that a claim names.
+    if (this.#namedPredecessors.get(from) === predecessor) return true;
+    this.#namedPredecessors.set(from, predecessor);
     this.#askedAgainAt.set(from, now);
     this.#sendClaimTo(from, predecessor, this.#isDiskOutdated, effects);
     return true;
@@ -214,7 +212,7 @@ export class Claim {
 
   /**
    * An owner that has replied before is probably up, and may be granting a rival. The wait ends, since the owner may
-   * die. It outlasts the time for which `namePredecessor` ignores refusals, and a withdrawal with its reconnection.
+   * die. It outlasts a withdrawal with its reconnection.
    */
   #awaitsSecondVerdict(id: NodeId, now: Tick): boolean {
     const askedAt = this.#askedAgainAt.get(id) ?? -Infinity;
