@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import test from 'ava';
-import { ARROWS, CORE, PACKAGES, RUNNER_FILES_THAT_IMPORT_STORE } from './folders.ts';
+import { ARROWS, CORE, PACKAGES, RUNNER_FILES_THAT_IMPORT_STORE, SIMULATOR } from './folders.ts';
 import { admits, importsOf, layerOffences } from './layers.ts';
 import { foldersIn } from './repository.ts';
 import { parse, sourceOf, sourcesUnder } from './sources.ts';
@@ -15,14 +15,15 @@ for (const folder of Object.keys(ARROWS)) {
   });
 }
 
-test(`the core has at most ${CORE.maxLines} lines`, (t) => {
-  const lineCount =
-    sourcesUnder(`src/${CORE.folder}`)
-      .map(({ text }) => text)
-      .join('')
-      .split('\n').length - 1;
-  t.true(lineCount > 0 && lineCount <= CORE.maxLines, `${lineCount} lines`);
-});
+for (const { folder, maxLines } of [CORE, SIMULATOR])
+  test(`${folder} has at most ${maxLines} lines`, (t) => {
+    const lineCount =
+      sourcesUnder(`src/${folder}`)
+        .map(({ text }) => text)
+        .join('')
+        .split('\n').length - 1;
+    t.true(lineCount > 0 && lineCount <= maxLines, `${lineCount} lines`);
+  });
 
 test('every listed file of runner still imports store', (t) => {
   const importsStore = (file: string) =>
@@ -55,7 +56,7 @@ test('only runner/run starts a simulation', (t) => {
 
 test('the pages load no built-in of Node', (t) => {
   const files = new Set(
-    sourcesUnder('src/web')
+    sourcesUnder('src/web', 'src/entries/pages', 'src/cluster/dashboard', 'src/tester/web')
       .map(({ fileName }) => fileName)
       .filter((file) => !file.endsWith('.config.ts')),
   );
@@ -101,7 +102,16 @@ const violations: readonly (readonly [file: string, text: string, fault: RegExp]
   ['src/store/node/node.ts', "import seedrandom from 'seedrandom';", /may not import seedrandom/],
   ['src/store/node/node.ts', "import { createHash } from 'node:crypto';", /may not import node:crypto/],
   ['src/entries/command.ts', "import '../../test/tidy/folders.ts';", /leaves src/],
-  ['src/entries/command.ts', 'const a = await import(name);', /cli may not import \(computed\)/],
+  ['src/cli/a.ts', 'const a = await import(name);', /cli may not import \(computed\)/],
+  ['src/cli/a.ts', "import { a } from '../tester/load.ts';", /cli may not import tester/],
+  ['src/course/a.ts', "import type { A } from '../tester/load.ts';", /course may not import tester/],
+  ['src/tester/a.ts', "import { a } from '../entries/command.ts';", /tester may not import entries/],
+  [
+    'src/sim/world/a.ts',
+    "import type { A } from '../../scenario/scenario.ts';",
+    /sim may not import scenario/,
+  ],
+  ['src/sim/world/a.ts', "import { parse } from 'yaml';", /may not import yaml/],
   ['src/shed/main.ts', '', /no known folder/],
 ];
 
@@ -115,7 +125,7 @@ for (const [file, text, fault] of violations) {
 
 test('permitted imports are accepted', (t) => {
   const permitted = [
-    ['src/sim/world/world.ts', "import type { Scenario } from '../scenario/scenario.ts';"],
+    ['src/sim/world/world.ts', "import type { Plan } from '../plan.ts';"],
     [
       'src/store/checks/a.ts',
       "import { a } from '../../base/lib/assert.ts'; import { b } from '../../check/verdict.ts';",
@@ -125,7 +135,7 @@ test('permitted imports are accepted', (t) => {
       'src/cluster/server/grpc/peer.ts',
       "import grpc from '@grpc/grpc-js'; import { open } from 'node:fs/promises';",
     ],
-    ['src/entries/command.ts', "import { hideBin } from 'yargs/helpers';"],
+    ['src/cli/a.ts', "import { hideBin } from 'yargs/helpers';"],
   ] as const;
   for (const [file, text] of permitted) t.deepEqual(layerOffences(parse(file, text)), []);
 });

@@ -2,7 +2,7 @@ import ts from 'typescript';
 import type { Rule } from './offence.ts';
 
 /** The entries of the package, which export all that is public. */
-export const ENTRY = /^src\/api\/(index|check|client)\.ts$/;
+export const ENTRY = /^src\/(api\/check|\w+\/library)\.ts$/;
 
 /** Rules on single nodes that Biome lacks; the source file itself is the first node. */
 export const SHAPE_RULES: readonly Rule[] = [barrel, definiteAssignment, loneTest, forgottenProperty];

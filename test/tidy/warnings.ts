@@ -4,7 +4,7 @@ import ts from 'typescript';
 
 /** `race` lists what it has not tried, and stories and pages only retell. */
 const SCOPE =
-  /^src\/(?:sim\/(?!scenario\/workloads)|systems|check|runner\/(?!explain|shrink|report\/(?:pages|html|experiment|caveats))|tester\/(?!init|race|grade\/report\/terminal|services\/(?:explain|reruns|report\/(?:describe|services-page)|native\/inspect))|store\/course|cli\/(?:run\/|open-run|sweep|explore|tester\/(?:explore|grade)|check|parse-set))/;
+  /^src\/(?:sim\/(?!workloads)|scenario|systems|course\/solution|check|runner\/(?!explain|shrink|report\/(?:pages|html|experiment|caveats))|tester\/(?!init|race|api|web|cli\/(?:init|flow|race|replay|explain|play|maelstrom|commands)|grade\/report\/terminal|services\/(?:explain|reruns|report\/(?:describe|services-page)|native\/inspect))|store\/classic|cli\/(?:run\/|open-run|sweep|explore|check|parse-set))/;
 const KIND = /'(?:warned|warning|excused|guessed)'/;
 const ADDING_CALL = /(?:^|\.)(?:warn|(?:remarks|warnings|notes)\.(?:push|add))$/;
 const LIST_NAME = /^(?:remarks|warnings|notes|formatFactWarnings|recommend\w+)$/;
