@@ -11,6 +11,7 @@ import type { Testcase, TestcaseText } from '../runner/open/testcase.ts';
 import type { RunRequest } from '../runner/report/session/simulator.ts';
 import { PLAIN } from '../runner/report/terminal/paint.ts';
 import type { NewRun } from '../runner/run/system.ts';
+import { measureBaselines } from '../runner/search/pool/measure-baselines.ts';
 import type { ProtocolProgram } from '../scenario/protocol-program.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { ProgramError } from '../systems/process/program-error.ts';
@@ -31,7 +32,6 @@ import { CommandRunner } from './services/native/program-runner.ts';
 import { HostLogFiles } from './services/report/host-log-files.ts';
 import { formatLastTraffic, formatTrafficStory } from './services/report/traffic-story.ts';
 import { SERVICES_SHRINKING } from './services/shrinking.ts';
-import { measureBaselines } from './workers/measure-baselines.ts';
 import { hashPrograms } from './workers/project-files.ts';
 
 export const TESTER_PARTS: LoaderParts = {

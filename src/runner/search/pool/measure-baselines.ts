@@ -1,10 +1,10 @@
 /** Measures the baselines of a sweep in the process that then becomes its first worker, with its compiled code and snapshots. */
 
-import type { Testcase, TestcaseText } from '../../runner/open/testcase.ts';
-import { LostWorkerError, type PoolOptions, PoolWorker } from '../../runner/search/pool/worker-pool.ts';
-import type { Baseline } from '../plan/baseline.ts';
-import type { BaselineJob } from '../services/load/measured-testcase.ts';
-import { createMeasurementError } from '../services/load/measured-testcase.ts';
+import type { Baseline } from '../../../tester/plan/baseline.ts';
+import type { BaselineJob } from '../../../tester/services/load/measured-testcase.ts';
+import { createMeasurementError } from '../../../tester/services/load/measured-testcase.ts';
+import type { Testcase, TestcaseText } from '../../open/testcase.ts';
+import { LostWorkerError, type PoolOptions, PoolWorker } from './worker-pool.ts';
 
 type BaselineOptions = Pick<PoolOptions, 'stderr' | 'signal'> & Pick<BaselineJob, 'outFolder'>;
 type BaselineWorker<Task> = PoolWorker<TestcaseText | Task, unknown, never>;
