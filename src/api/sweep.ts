@@ -7,6 +7,7 @@ import { sweepAndShrink } from '../runner/drive/sweep-and-shrink.ts';
 import type { Loader } from '../runner/open/load.ts';
 import { withoutDefaults } from '../runner/open/parse/format-scenario.ts';
 import { simulate } from '../runner/run/simulate.ts';
+import { measureBaselines } from '../runner/search/pool/measure-baselines.ts';
 import { defaultSeeds, MAX_WORKERS } from '../runner/search/sweep/bounds.ts';
 import { formatRepeatWarning } from '../runner/search/sweep/summary.ts';
 import { CustomProtocolError } from '../systems/sandbox/custom-protocol-error.ts';
@@ -74,7 +75,7 @@ export async function sweepScenario(
   const opened = openScenario(source, resolveFolder(options), loader);
   const { testcase, inProcessProtocol } = opened;
   if (inProcessProtocol !== undefined) requireDeterministic(opened, seeds.from);
-  const predecessor = await loader.measureBaselines?.([testcase], { stderr: 'ignore', signal });
+  const predecessor = await measureBaselines([testcase], { stderr: 'ignore', signal });
 
   const { summary: swept, shrunk } = await sweepAndShrink({
     testcases: [testcase],

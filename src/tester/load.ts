@@ -8,10 +8,8 @@ import { createLoader, createTestcase, type HostedCode, loadProtocol } from '../
 import type { ParsedTestcase } from '../runner/open/parse/testcase.ts';
 import { readTestcase } from '../runner/open/parse/testcase.ts';
 import type { Testcase, TestcaseText } from '../runner/open/testcase.ts';
-import type { RunRequest } from '../runner/report/session/simulator.ts';
 import { PLAIN } from '../runner/report/terminal/paint.ts';
 import type { NewRun } from '../runner/run/system.ts';
-import { measureBaselines } from '../runner/search/pool/measure-baselines.ts';
 import type { ProtocolProgram } from '../scenario/protocol-program.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { ProgramError } from '../systems/process/program-error.ts';
@@ -37,14 +35,17 @@ import { hashPrograms } from './workers/project-files.ts';
 export const TESTER_PARTS: LoaderParts = {
   extension: TESTER_EXTENSION,
   prepareScenario,
-  measureBaselines,
   buildMeasured,
 };
 
 export const TESTER_LOADER = createLoader(TESTER_PARTS);
 export const { loadTestcase, prepareTestcase } = TESTER_LOADER;
 
-function buildMeasured({ file, text, seed }: RunRequest, attach: HostedCode['attach']): Scenario | undefined {
+function buildMeasured(
+  { file, text }: TestcaseText,
+  seed: number | undefined,
+  attach: HostedCode['attach'],
+): Scenario | undefined {
   const { build, baselineNeeds }: ParsedScenarioFile = readTestcase(text, file, readScenarioFile);
   return baselineNeeds && attach(build(seed, measureBaseline(attach(build(BASELINE_SEED)), baselineNeeds)));
 }

@@ -11,9 +11,7 @@ import type { ProtocolProgram } from '../../scenario/protocol-program.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { bundleProtocol } from '../../systems/protocol/load/bundle.ts';
 import { loadProgram } from '../../systems/protocol/load/load.ts';
-import type { RunRequest } from '../report/session/simulator.ts';
 import { getVariation, isVaried, type Variation } from '../run/variation.ts';
-import type { PoolOptions } from '../search/pool/worker-pool.ts';
 import { findTestcases } from './find.ts';
 import { isUserError } from './internal-error.ts';
 import { prepareOwnNodeTestcase, requireOwnNodeFits } from './own-node-testcase.ts';
@@ -43,13 +41,12 @@ export interface LoaderParts {
   readonly prepareScenario?: Loader['prepareTestcase'];
   /** Returns undefined unless it knows the kind of node that `--protocol` names. */
   readonly prepareNode?: (source: TestcaseText, path: string) => Testcase | undefined;
-  /** Does the runs that a testcase needs before it can be built, in the process that then becomes a sweep's first worker. */
-  readonly measureBaselines?: (
-    testcases: readonly Testcase[],
-    options: Pick<PoolOptions, 'stderr' | 'signal'> & { readonly outFolder?: string | undefined },
-  ) => Promise<PoolOptions['predecessor']>;
-  /** The same for the player, in this process. Returns undefined if the testcase needs no such runs. */
-  readonly buildMeasured?: (request: RunRequest, attach: HostedCode['attach']) => Scenario | undefined;
+  /** For the player: returns undefined unless the testcase needs runs without faults before it can be built. */
+  readonly buildMeasured?: (
+    source: TestcaseText,
+    seed: number | undefined,
+    attach: HostedCode['attach'],
+  ) => Scenario | undefined;
 }
 
 /** Its functions throw a `UserError` or a `ScenarioError`. */

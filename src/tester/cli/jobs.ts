@@ -4,6 +4,7 @@ import { must } from '../../base/lib/assert.ts';
 import { runInMacrotask } from '../../base/os/run-in-macrotask.ts';
 import type { WorkerState } from '../../cli/product.ts';
 import type { Testcase, TestcaseText } from '../../runner/open/testcase.ts';
+import type { BaselineJob } from '../../runner/search/pool/measure-baselines.ts';
 import type { TaskHandler } from '../../runner/search/pool/serve-tasks.ts';
 import { withoutSnapshots } from '../../systems/process/snapshot-switch.ts';
 import { createExploreExecutor } from '../explore/explore-tasks.ts';
@@ -11,7 +12,6 @@ import { createGradeExecutor } from '../grade/grade-tasks.ts';
 import { playSavedRun, type SavedRunTask } from '../grade/saved-runs.ts';
 import { loadStore } from '../grade/stores.ts';
 import { createLocalExecutor } from '../race/executors.ts';
-import type { BaselineJob } from '../services/load/measured-testcase.ts';
 import type { TrialJob } from '../workers/task-workers.ts';
 
 const EXECUTORS = { race: createLocalExecutor, explore: createExploreExecutor, grade: createGradeExecutor };

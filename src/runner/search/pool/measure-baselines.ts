@@ -1,10 +1,15 @@
 /** Measures the baselines of a sweep in the process that then becomes its first worker, with its compiled code and snapshots. */
 
-import type { Baseline } from '../../../tester/plan/baseline.ts';
-import type { BaselineJob } from '../../../tester/services/load/measured-testcase.ts';
-import { createMeasurementError } from '../../../tester/services/load/measured-testcase.ts';
 import type { Testcase, TestcaseText } from '../../open/testcase.ts';
-import { LostWorkerError, type PoolOptions, PoolWorker } from './worker-pool.ts';
+import { type PoolOptions, PoolWorker } from './worker-pool.ts';
+
+export interface BaselineJob {
+  readonly search: 'baseline';
+  /** An interrupted baseline saves its logs below this folder. */
+  readonly outFolder?: string | undefined;
+  /** No later run can use its snapshots. */
+  readonly isAlone?: true;
+}
 
 type BaselineOptions = Pick<PoolOptions, 'stderr' | 'signal'> & Pick<BaselineJob, 'outFolder'>;
 type BaselineWorker<Task> = PoolWorker<TestcaseText | Task, unknown, never>;
@@ -21,11 +26,11 @@ export async function measureBaselines(
   options: BaselineOptions = {},
   worker = createBaselineWorker(options),
 ): Promise<PoolOptions['predecessor']> {
-  for (const { file, measureWith } of testcases)
-    await measureWith?.((source) => worker.run(source) as Promise<Baseline>).catch((error: unknown) => {
+  for (const { measureWith } of testcases)
+    await measureWith?.((source) => worker.run(source)).catch((error: unknown) => {
       worker.close();
       options.signal?.throwIfAborted();
-      throw error instanceof LostWorkerError ? createMeasurementError(file, error.message) : error;
+      throw error;
     });
   return worker.retire();
 }

@@ -9,7 +9,9 @@ import { maskSecrets } from '../../../base/os/secrets.ts';
 import { badInput, UserError } from '../../../base/os/user-error.ts';
 import type { Testcase, TestcaseText } from '../../../runner/open/testcase.ts';
 import { type CodeFacts, mergeCodeFacts } from '../../../runner/search/pool/code-facts.ts';
+import type { BaselineJob } from '../../../runner/search/pool/measure-baselines.ts';
 import { ONE_TASK_VARIABLE } from '../../../runner/search/pool/serve-tasks.ts';
+import { LostWorkerError } from '../../../runner/search/pool/worker-pool.ts';
 import { findPlace } from '../../../scenario/fields/positions.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { readYaml } from '../../../scenario/yaml/yaml-text.ts';
@@ -30,8 +32,6 @@ declare module '../../../runner/open/testcase.ts' {
     readonly buildWith?: (seed: number, choice: RoundChoice) => Scenario;
     /** Measures the baseline in this process, so that `build` need not start another. Not for promise callbacks. */
     readonly measureHere?: (outFolder?: string) => Baseline;
-    /** Has `measure` find the baseline of services, unless it is known. */
-    readonly measureWith?: (measure: (source: TestcaseText) => Promise<Baseline>) => Promise<void>;
     /** Set if it has a baseline: what that must find out. */
     readonly baselineNeeds?: BaselineNeeds;
   }
@@ -40,14 +40,6 @@ declare module '../../../runner/open/testcase.ts' {
 export type UnmeasuredTestcase = Omit<Testcase, 'build'> & {
   readonly build: (seed: number, baseline?: Baseline, choice?: RoundChoice) => Scenario;
 };
-
-export interface BaselineJob {
-  readonly search: 'baseline';
-  /** An interrupted baseline saves its logs below this folder. */
-  readonly outFolder?: string | undefined;
-  /** No later run can use its snapshots. */
-  readonly isAlone?: true;
-}
 
 const SLOW_BASELINE_MS = 20_000;
 
@@ -77,7 +69,10 @@ export function withMeasurement(testcase: UnmeasuredTestcase, needs: BaselineNee
     measureHere,
     isBlocked: () => getBaseline().obstacle !== undefined,
     measureWith: async (measure) => {
-      if (baseline === undefined && hasServices()) baseline = await measure(source);
+      if (baseline !== undefined || !hasServices()) return;
+      baseline = (await measure(source).catch((error: unknown) => {
+        throw error instanceof LostWorkerError ? createMeasurementError(source.file, error.message) : error;
+      })) as Baseline;
     },
     build: (seed) => testcase.build(seed, getBaseline()),
     buildWith: (seed, choice) => testcase.build(seed, getBaseline(), choice),
@@ -107,7 +102,7 @@ function measureInWorker(source: TestcaseText): Baseline {
   return result;
 }
 
-export function createMeasurementError(file: string, reason: string): Error {
+function createMeasurementError(file: string, reason: string): Error {
   return badInput(
     `${file}: the baseline could not be measured (${reason}); to test without one, add baseline: false, and state failover in swarm`,
   );
