@@ -50,13 +50,9 @@ export interface ScenarioFormat {
 export interface SystemCode extends LoadedCode, System {
   /** Returns undefined if the scenario lists all its acts. */
   createImproviser(scenario: Scenario, options: SimulationOptions): Improviser | undefined;
-  openHostLogs(folder: LogFolder, scenario: Scenario): HostLogs;
+  openHostLogs(folder: { open(name: string): (chunk: string) => void }, scenario: Scenario): HostLogs;
   readonly explainer: Explainer;
   readonly shrinking: Shrinking;
-}
-
-export interface LogFolder {
-  open(name: string): (chunk: string) => void;
 }
 
 /** The files of a run to which its hosts print. */

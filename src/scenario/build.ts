@@ -6,6 +6,7 @@ import { planWorkload } from './expand/workload.ts';
 import type { ExpansionContext } from './faults/expansion/expansion.ts';
 import type { ScenarioFile } from './file/scenario-fields.ts';
 import { MAELSTROM_SERVICES } from './maelstrom/services.ts';
+import { isWorkloadHost } from './processes.ts';
 import type { HostPlan, Scenario, SettingsOverrides } from './scenario.ts';
 import { randomizeSwarm } from './swarm.ts';
 
@@ -22,7 +23,8 @@ export function buildScenario(file: ScenarioFile, seed: number): Scenario {
 
 /** @param file `written`, with what its swarm has drawn */
 export function planScenario(written: ScenarioFile, file: ScenarioFile, seed: number): Scenario {
-  const { cluster, workloadHostCount = 0, system, onError } = file;
+  const { cluster, system, onError } = file;
+  const workloadHostCount = system?.hosts.filter(isWorkloadHost).length ?? 0;
   const context: ExpansionContext = { seed, hostCount: cluster.nodes, workloadHostCount };
   const { heal, endTick } = planSchedule(file, context);
   const workload = planWorkload(file);

@@ -55,17 +55,13 @@ export function runsApplication(host: ProcessHost | undefined): boolean {
   return host?.process?.role === undefined || host.process.hostsApplication === true;
 }
 
-/** Whether the process is a server with a `command` that does not say how many processors it sees. */
-function lacksProcessors(plan: HostProcess): boolean {
-  return plan.command !== undefined && plan.role === undefined && plan.processors === undefined;
-}
-
 /**
- * For a scenario with a workload. With one processor, many servers would start one worker, and so have no races. Go
+ * For a server with a `command`, in a scenario with a workload.
+ * With one processor, many servers would start one worker, and so have no races. Go
  * replaces a stalled thread by itself, and with two processors it would only spin more.
  */
 export function withDefaultProcessors<Plan extends HostProcess>(plan: Plan): Plan {
-  if (!lacksProcessors(plan)) return plan;
+  if (plan.command === undefined || plan.role !== undefined || plan.processors !== undefined) return plan;
   return { ...plan, processors: 2, env: { ...plan.env, GOMAXPROCS: plan.env?.['GOMAXPROCS'] ?? '1' } };
 }
 

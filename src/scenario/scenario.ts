@@ -60,14 +60,8 @@ export function getLastTick({ startup, endTick, workload }: Scenario): number {
 
 /** What holds for the network throughout a run. */
 export interface NetworkOptions extends PlannedNetwork {
-  /** For services: peers see true addresses, and loopback is private to its host. */
-  readonly addresses?: 'real';
-  /** For services: each write arrives as one read, where its size allows, instead of as the seed decides. */
-  readonly reads?: 'whole';
   /** For services: when a server wakes only once for the packets of a millisecond. */
   readonly batches?: 'final-reads' | 'always';
-  /** For services: whether the seed makes some messages and processes late. */
-  readonly stalls?: boolean;
 }
 
 /** The graders of classic testcases. */

@@ -31,15 +31,11 @@ export interface SweepOutcome {
 
 /** A whole test: measures each cluster, runs it under every seed, reports the failures, and shrinks one of each kind. */
 export async function sweepAndShrink(plan: SweepPlan): Promise<SweepOutcome> {
-  const measured = plan.testcases.map(withBaseline);
+  // Reading the source measures a testcase that needs it, unless the caller has done so.
+  const measured = plan.testcases.map(({ source }) => source);
   const summary = await runEverySeed(measured, plan);
   await plan.report(summary);
   return { summary, shrunk: await shrinkEachKind(summary, plan) };
-}
-
-/** Reading the source measures the baseline, unless `measureBaselines` has done so. */
-function withBaseline(testcase: Testcase): TestcaseText {
-  return testcase.source;
 }
 
 async function shrinkEachKind(summary: SweepSummary, plan: SweepPlan): Promise<readonly ShrunkFailure[]> {

@@ -118,13 +118,7 @@ function findPointRefusal(
       allowed: 'point without disk and forever',
     };
   const hosts = entry.entryKind === 'kill' ? entry.kill : entry.crash;
-  const hasFiles = listOwnHosts(file).some(
-    ({ number, process }) =>
-      (!Array.isArray(hosts) || hosts.includes(number)) &&
-      process &&
-      !process.role &&
-      process.use !== 'workload',
-  );
+  const hasFiles = listOwnHosts(file, hosts).some((host) => !host.process?.role && !isWorkloadHost(host));
   return hasFiles
     ? undefined
     : {
@@ -136,7 +130,7 @@ function findPointRefusal(
 function findIdleDelay(file: ScenarioFile, entry: FaultEntry): Refusal | undefined {
   if (entry.entryKind !== 'preempt' && entry.entryKind !== 'withhold') return undefined;
   const hosts = entry.entryKind === 'preempt' ? entry.preempt : entry.withhold;
-  const plans = listOwnHosts(file).filter(({ number }) => !Array.isArray(hosts) || hosts.includes(number));
+  const plans = listOwnHosts(file, hosts);
   if (plans.every(isWorkloadHost))
     return {
       problem: `${entry.entryKind} does not affect the hosts of the workload`,
@@ -158,11 +152,7 @@ function findHostWithoutDisk(
       problem: 'the disk of a Maelstrom program is not simulated',
       allowed: 'crash, also with disk: lost',
     };
-  // Hosts that are chosen during the run may be any.
-  const plans = listOwnHosts(file).flatMap(({ number, process }) =>
-    process && (!Array.isArray(hosts) || hosts.includes(number)) ? [process] : [],
-  );
-  return needsOwnFiles && plans.some(isTraced)
+  return needsOwnFiles && listOwnHosts(file, hosts).some(({ process }) => process && isTraced(process))
     ? {
         problem: 'this fault is not simulated for a real program',
         allowed: 'a disk that is slow, stalled, full, torn, rotting, failing (eio) or lost',
@@ -171,8 +161,7 @@ function findHostWithoutDisk(
 }
 
 function findHostWithoutAction(file: ScenarioFile, name: string, chosen: AnyHosts): Refusal | undefined {
-  const hosts = listOwnHosts(file);
-  const actions = file.system?.actions ?? [];
+  const { hosts = [], actions = [] } = file.system ?? {};
   const able = actions.find((action) => action.name === name)?.hosts;
   if (able === undefined)
     return {
@@ -184,6 +173,7 @@ function findHostWithoutAction(file: ScenarioFile, name: string, chosen: AnyHost
   return { problem: `these hosts cannot get the action ${name}`, allowed: joinWithOr(names) };
 }
 
-function listOwnHosts(file: ScenarioFile): readonly HostPlan[] {
-  return file.system?.hosts ?? [];
+/** Hosts that are chosen during the run may be any. */
+function listOwnHosts({ system }: ScenarioFile, chosen: AnyHosts): readonly HostPlan[] {
+  return system?.hosts.filter(({ number }) => !Array.isArray(chosen) || chosen.includes(number)) ?? [];
 }

@@ -152,6 +152,7 @@ export interface ExtensionSections {
   readonly system?: {
     /** What messages call the software of the hosts. */
     readonly name: string;
+    /** Those that only send the workload come last, and do not count for `cluster.nodes`. */
     readonly hosts: readonly HostPlan[];
     /** What the fault `action` can name, with the hosts that can get each. */
     readonly actions: readonly { readonly name: string; readonly hosts: readonly number[] }[];
@@ -168,8 +169,6 @@ export type ScenarioFile = v.InferOutput<ReturnType<typeof createScenarioSchema>
      * `workload.think`. A swarm (random scenario) leaves these unchanged.
      */
     readonly fieldsInFile: readonly string[];
-    /** How many hosts only send the workload. They come last, and do not count for `cluster.nodes`. */
-    readonly workloadHostCount?: number;
   };
 
 /** What a product adds to scenario files. It is handed to the parser, and the parsed file keeps it. */

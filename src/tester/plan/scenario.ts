@@ -24,6 +24,15 @@ declare module '../../scenario/scenario.ts' {
     readonly responses?: readonly StatedResponse[];
   }
 
+  interface NetworkOptions {
+    /** Peers see true addresses, and loopback is private to its host. */
+    readonly addresses?: 'real';
+    /** Each write arrives as one read, where its size allows, instead of as the seed decides. */
+    readonly reads?: 'whole';
+    /** Whether the seed makes some messages and processes late. */
+    readonly stalls?: boolean;
+  }
+
   interface HostPlan {
     readonly process?: ProcessPlan;
   }

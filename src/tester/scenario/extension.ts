@@ -6,7 +6,6 @@ import { nameHosts } from '../../runner/run/create-wording.ts';
 import type { FileExtension, ScenarioFile } from '../../scenario/file/scenario-fields.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { hasAdapter } from '../../scenario/scenario.ts';
-import { withRounds } from '../nemesis/plan/expand.ts';
 import { listActions } from '../plan/actions.ts';
 import type { Baseline } from '../plan/baseline.ts';
 import { hasOwnClient } from '../plan/scenario.ts';
@@ -23,7 +22,7 @@ import { migrateScenario } from './migrate.ts';
 
 export const TESTER_EXTENSION: FileExtension = {
   extendSchema: (content) => ({ fields: TESTER_FIELDS, hostNames: findHostNames(content) }),
-  prepare: (file) => withRounds(file.services === undefined ? file : withServices(file)),
+  prepare: (file) => (file.services === undefined ? file : withServices(file)),
   check(file, reportError) {
     checkServiceFields(file, reportError);
     checkRecovery(file, reportError);
@@ -62,8 +61,7 @@ export const SERVICES: ExternalSystem = {
 
 /** The hosts come from `services` instead of from `cluster`. Those of a workload do not count, so that `all` and `random` leave them out. */
 function withServices(file: ScenarioFile): ScenarioFile {
-  const workloadHostCount = countWorkloadHosts(file);
-  const nodes = (findHostNames(file)?.length ?? 0) - workloadHostCount;
+  const nodes = (findHostNames(file)?.length ?? 0) - countWorkloadHosts(file);
   const hosts = planServicesWithReruns(file);
   const endsWithClients = planStartup(file)?.endsWithClients === true;
   return {
@@ -71,6 +69,5 @@ function withServices(file: ScenarioFile): ScenarioFile {
     system: { name: SERVICES.name, hosts, actions: listActions(hosts), endsWithClients },
     targetServices: listTargets(file, file.workload ?? {}),
     cluster: { ...file.cluster, nodes },
-    workloadHostCount,
   };
 }

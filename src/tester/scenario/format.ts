@@ -7,8 +7,8 @@ import { omitUndefined } from '../../scenario/format/scenario.ts';
 import { isWorkloadHost } from '../../scenario/processes.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { toBaselineField } from '../plan/baseline.ts';
-import { findScripts } from '../plan/scenario.ts';
-import { movePaths } from './move-paths.ts';
+import { findScripts, findWorkloadPlan } from '../plan/scenario.ts';
+import type { ProcessPlan, WorkloadHostPlan } from '../plan/services.ts';
 import { listSettingRemarks } from './setting-remarks.ts';
 
 export const SERVICES_FORMAT: Omit<ScenarioFormat, 'extension'> = {
@@ -77,19 +77,47 @@ function toServicesSections({ hosts }: Scenario): Fields {
   return { services, clients: Object.keys(clients).length === 0 ? undefined : clients };
 }
 
-function toWorkloadHostFields({ hosts, workload }: Scenario): Fields {
-  const ownHosts = hosts.filter(isWorkloadHost);
-  const plan = ownHosts[0]?.process;
-  if (plan?.use !== 'workload') return {};
-  const count = ownHosts.length === 1 ? undefined : ownHosts.length;
-  return omitUndefined({
-    target: workload?.target,
-    adapter: plan.adapter,
-    http: plan.http,
-    tcp: plan.tcp,
-    command: plan.cli,
-    grpc: plan.grpc,
-    hosts: count,
-    env: plan.env,
-  });
+function toWorkloadHostFields(scenario: Scenario): Fields {
+  const { adapter, http, tcp, cli: command, grpc, env } = findWorkloadPlan(scenario) ?? {};
+  const count = scenario.hosts.filter(isWorkloadHost).length;
+  const [target, hosts] = [scenario.workload?.target, count > 1 ? count : undefined];
+  return count === 0 ? {} : omitUndefined({ target, adapter, http, tcp, command, grpc, hosts, env });
+}
+
+type Move = (path: string) => string;
+
+/** Rewrites the relative paths of services and of a finding. */
+function movePaths(scenario: Scenario, move: Move): Scenario {
+  const hosts = scenario.hosts.map((host) =>
+    host.process ? { ...host, process: moveProcess(host.process, move) } : host,
+  );
+  const finding = scenario.finding && {
+    ...scenario.finding,
+    search: move(scenario.finding.search),
+    unshrunk: scenario.finding.unshrunk && move(scenario.finding.unshrunk),
+  };
+  return { ...scenario, hosts, ...(finding && { finding }) };
+}
+
+function moveProcess(original: ProcessPlan, move: Move): ProcessPlan {
+  const plan = { ...original, ...(original.envFile && { envFile: original.envFile.map(move) }) };
+  if (plan.file !== undefined) return { ...plan, file: move(plan.file) };
+  if (plan.use === 'workload') return moveWorkload(plan, (path) => move(path) || '.');
+  if (plan.use !== undefined) return 'init' in plan ? { ...plan, init: plan.init.map(move) } : plan;
+  const mounts = Object.entries(plan.mounts ?? {}).map(([path, file]) => [path, move(file)] as const);
+  const { cwd = '.', ...rest } = { ...plan, ...(plan.mounts && { mounts: Object.fromEntries(mounts) }) };
+  const movedCwd = move(cwd);
+  return movedCwd === '' ? rest : { ...rest, cwd: movedCwd };
+}
+
+function moveWorkload(plan: WorkloadHostPlan, move: Move): WorkloadHostPlan {
+  const { adapter, cli, grpc } = plan;
+  return {
+    ...plan,
+    ...(adapter !== undefined && { adapter: move(adapter) }),
+    ...(cli && { cli: { ...cli, cwd: move(cli.cwd ?? '.') } }),
+    ...(grpc && {
+      grpc: { ...grpc, proto: move(grpc.proto), ...(grpc.include && { include: grpc.include.map(move) }) },
+    }),
+  };
 }

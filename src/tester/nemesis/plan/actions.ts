@@ -8,7 +8,6 @@ import type { ScenarioFile } from '../../../scenario/file/scenario-fields.ts';
 import { isStandby } from '../../../scenario/processes.ts';
 import { countMinMembers, JOIN, LEAVE } from '../../plan/actions.ts';
 import type { RoundLimits } from '../../plan/rounds/limits.ts';
-import { planServiceHosts } from './cluster.ts';
 import { ENTRIES_PER_ROUND } from './forms.ts';
 
 /** The entries of actions are numbered after those of all rounds. */
@@ -48,7 +47,7 @@ export function drawSerialActions(
 ): readonly (SerialActions | undefined)[] {
   const serial = cluster.actions.filter(({ isSerial }) => isSerial);
   if (serial.length === 0) return [];
-  const plans = planServiceHosts(file);
+  const plans = file.system?.hosts ?? [];
   const members = new Set(cluster.servers.filter((host) => !isStandby(plans, host)));
   const joinTurn = serial.findIndex(({ name }) => name === JOIN);
   const queue = rotate(serial, isRow ? Math.max(0, joinTurn) : seed).map(({ name, hosts }) => ({

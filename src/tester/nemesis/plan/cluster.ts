@@ -9,7 +9,6 @@ import type { SwarmKind } from '../../../scenario/faults/swarm-kinds.ts';
 import { DEFAULT_REPLICAS } from '../../../scenario/file/cluster-fields.ts';
 import type { ScenarioFile } from '../../../scenario/file/scenario-fields.ts';
 import type { SwarmRanges } from '../../../scenario/file/swarm-fields.ts';
-import type { HostPlan } from '../../../scenario/scenario.ts';
 import { listActions, listMembers } from '../../plan/actions.ts';
 import { MIN_FAILOVER_TICKS } from '../../plan/rounds/failover.ts';
 import type { RoundCluster } from '../../plan/rounds/limits.ts';
@@ -18,14 +17,10 @@ import { drawEntries, numberEntries } from './forms.ts';
 /** None of these destroys durable data or moves a clock. */
 const DEFAULT_KINDS: readonly SwarmKind[] = ['crash', 'kill', 'pause', 'partition', 'disk'];
 
-export function planServiceHosts(file: ScenarioFile): readonly HostPlan[] {
-  return file.system?.hosts ?? [];
-}
-
 export function describeCluster(file: ScenarioFile, swarm: SwarmRanges): RoundCluster {
   const keepsMajority = swarm.majority && file.fieldsInFile.includes('swarm.majority');
   const { targets, servers, victims } = sortHosts(file);
-  const plans = planServiceHosts(file);
+  const plans = file.system?.hosts ?? [];
   const actions = listActions(plans).filter(({ name }) => swarm.actions?.includes(name) ?? true);
   const groups = victims
     .map((hosts) => ({
@@ -78,7 +73,7 @@ function sortHosts(
     const hosts = listHosts({ hostCount: file.cluster.nodes });
     return { targets: hosts, servers: hosts, victims: [hosts] };
   }
-  const plans = planServiceHosts(file);
+  const plans = file.system?.hosts ?? [];
   const findHosts = (names: readonly string[]): readonly number[] =>
     plans.flatMap(({ number, process }) => (process && names.includes(process.service) ? [number] : []));
   const names = Object.keys(services);

@@ -20,7 +20,7 @@ import type { RowRun } from '../../plan/rounds/scripts.ts';
 import { allowsProbes } from '../client.ts';
 import { needsScripts } from '../start-scripts.ts';
 import { planBusyLimits } from './busy.ts';
-import { describeCluster, listRoundKinds, planServiceHosts } from './cluster.ts';
+import { describeCluster, listRoundKinds } from './cluster.ts';
 import { planLoad } from './load.ts';
 import { Schedule } from './schedule.ts';
 import { mixRounds, selectRow } from './select.ts';
@@ -29,9 +29,9 @@ declare module '../../../scenario/file/scenario-fields.ts' {
   interface ExtensionSections {
     /** The services that the workload goes to. */
     readonly targetServices?: readonly string[];
-    /** Set for a file with `swarm.rounds`. */
-    readonly expandRounds?: (file: ScenarioFile, seed: number, baseline: Baseline) => ScenarioFile;
-    /** Set once they have been expanded. */
+    /** Set if one run of a row takes the place of the mixed rounds. */
+    readonly row?: RowRun | undefined;
+    /** Set once the rounds have been expanded. */
     readonly roundLimits?: RoundLimits;
   }
 }
@@ -56,11 +56,10 @@ export interface RoundChoice {
   readonly plan?: RowRun;
 }
 
-/** Lets `buildScenario` expand the rounds of a file, or the chosen ones in their place. */
+/** Returns the file with the chosen rounds in place of its own. */
 export function withRounds(file: ScenarioFile, choice?: RoundChoice): ScenarioFile {
   const { swarm } = file;
-  if (swarm?.rounds === undefined) return file;
-  if (choice === undefined) return { ...file, expandRounds };
+  if (swarm?.rounds === undefined || choice === undefined) return file;
   const { kinds, actions, keepsMajority: majority, isQuiet, count: rounds = swarm.rounds, plan } = choice;
   // A store may need its scripted requests, such as one that creates a table.
   const isSetUp = ({ entryKind, at = 0 }: FaultEntry): boolean =>
@@ -79,17 +78,13 @@ export function withRounds(file: ScenarioFile, choice?: RoundChoice): ScenarioFi
     },
     fieldsInFile: [...file.fieldsInFile, 'swarm.faults', 'swarm.majority'],
     faults: file.faults.filter(isSetUp),
-    expandRounds: (...values) =>
-      expandRounds(
-        ...values,
-        plan && { ...plan, hasShutdowns: hasShutdowns(file), hasKills: hasKills && !plan.rare },
-      ),
+    row: plan && { ...plan, hasShutdowns: hasShutdowns(file), hasKills: hasKills && !plan.rare },
   };
 }
 
 function hasShutdowns(file: ScenarioFile): boolean {
-  const { swarm, faults, fieldsInFile } = file;
-  const actions = planServiceHosts(file).flatMap(({ process }) => Object.entries(process?.actions ?? {}));
+  const { swarm, faults, fieldsInFile, system } = file;
+  const actions = system?.hosts.flatMap(({ process }) => Object.entries(process?.actions ?? {})) ?? [];
   return (
     actions.some(([name, action]) => action.stopped && swarm?.actions?.includes(name) !== false) ||
     faults.some((entry) => entry.entryKind === 'signal' && entry.name === 'SIGTERM') ||
@@ -97,8 +92,8 @@ function hasShutdowns(file: ScenarioFile): boolean {
   );
 }
 
-function expandRounds(file: ScenarioFile, seed: number, baseline: Baseline, row?: RowRun): ScenarioFile {
-  const swarm = must(file.swarm, 'a swarm');
+export function expandRounds(file: ScenarioFile, seed: number, baseline: Baseline): ScenarioFile {
+  const [swarm, row] = [must(file.swarm, 'a swarm'), file.row];
   const isStated = (field: string): boolean => file.fieldsInFile.includes(field);
   const { operationTicks = 0, startTicks = 0, ownerCount = 1 } = baseline;
   const failover =

@@ -7,6 +7,7 @@ import type { ScenarioFile } from '../../../scenario/file/scenario-fields.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { randomizeSwarm } from '../../../scenario/swarm.ts';
 import { isAtomicKind, ONCE_SHARE, type WorkloadPlan } from '../../../sim/workloads/workload-plan.ts';
+import { expandRounds } from '../../nemesis/plan/expand.ts';
 import type { Baseline } from '../../plan/baseline.ts';
 import { describeFailover } from '../../plan/rounds/failover.ts';
 import { splitRaceField } from '../../plan/services.ts';
@@ -83,8 +84,8 @@ export function completeScenario(written: ScenarioFile, seed: number, measured?:
 }
 
 function addOwnFaults(file: ScenarioFile, seed: number, baseline: Baseline = {}): ScenarioFile | undefined {
-  const { expandRounds, services, swarm, faults } = file;
-  if (expandRounds !== undefined) return expandRounds(file, seed, baseline);
+  const { services, swarm, faults } = file;
+  if (swarm?.rounds !== undefined) return expandRounds(file, seed, baseline);
   if (services === undefined || swarm === undefined) return undefined;
   return { ...file, faults: [...faults, ...drawServiceFaults(file, swarm, new SwarmRandom(seed))] };
 }

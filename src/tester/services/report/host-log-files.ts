@@ -1,4 +1,5 @@
-import type { HostLogs, LogFolder } from '../../../runner/external-system.ts';
+import type { HostLogs } from '../../../runner/external-system.ts';
+import type { RunFolder } from '../../../runner/open/run-folder.ts';
 import { nameServiceHosts } from '../../../scenario/processes.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import type { DiskObserver } from '../../../sim/trace/disk-event.ts';
@@ -13,7 +14,7 @@ export class HostLogFiles implements HostLogs {
   readonly observer: SocketObserver | undefined;
   readonly #files: readonly LineBuffer[];
 
-  constructor(folder: LogFolder, { hosts, acts, roundLimits }: Scenario) {
+  constructor(folder: Pick<RunFolder, 'open'>, { hosts, acts, roundLimits }: Scenario) {
     this.#files = nameServiceHosts(hosts).map((name) => new LineBuffer(folder.open(`${name}.log`)));
     const disks: DiskObserver = {
       followsChanges: false,

@@ -37,7 +37,7 @@ test('aimed runs keep the promises, expect no failure, and check the strongest m
   const list = (...models) =>
     chooseExpectations(
       models.map((model) => ({ models: [model] })),
-      { expectations },
+      { hosts: [], expectations },
       'all',
     ).map(({ wanted }) => wanted);
   t.deepEqual(
