@@ -5,8 +5,7 @@ import type { RareEvent } from '../sim/trace/event.ts';
 import type { Membership } from '../sim/trace/kinds.ts';
 import { hostNumber } from '../sim/world/node-ids.ts';
 import { isStandby } from './processes.ts';
-import type { Scenario } from './scenario.ts';
-import { listPossibleTargets, listTargetHosts } from './scenario.ts';
+import { listPossibleTargets, listTargetHosts, type Scenario } from './scenario.ts';
 
 export class Members {
   readonly #scenario: Scenario;

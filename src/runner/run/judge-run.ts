@@ -10,8 +10,7 @@ import type { Played } from './improviser.ts';
 import { Judge, type JudgedRun } from './judge.ts';
 import type { Coverage } from './recovery/coverage.ts';
 import { findCode } from './scenario-kind.ts';
-import type { RunListeners, SimulatedRun } from './simulate.ts';
-import { simulate } from './simulate.ts';
+import { type RunListeners, type SimulatedRun, simulate } from './simulate.ts';
 
 /** What `sweep`, `explore` and `grade` know of a run. */
 export interface RunRecord extends Played {

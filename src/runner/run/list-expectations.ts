@@ -11,8 +11,7 @@ import {
   UNCHECKED,
 } from '../../scenario/expectation.ts';
 import { findStated, isDefault, listPromises } from '../../scenario/promises.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
-import { needsStore, runsBuiltInStore } from '../../scenario/scenario.ts';
+import { needsStore, runsBuiltInStore, type Scenario } from '../../scenario/scenario.ts';
 import { findAtomicWorkload } from '../../sim/workloads/workload-plan.ts';
 import { runsMaelstrom } from './scenario-kind.ts';
 import { expectedAnswers, expectedReads } from './stated-results.ts';

@@ -2,8 +2,7 @@
 
 import { NUMBERS_PER_ENTRY } from '../../scenario/faults/expansion/expansion.ts';
 import { isWorkloadHost } from '../../scenario/processes.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
-import { hasOwnRequests } from '../../scenario/scenario.ts';
+import { hasOwnRequests, type Scenario } from '../../scenario/scenario.ts';
 import type { Act } from '../../sim/acts/act.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { findFirstFreeRequestId, type WorkloadPlan } from '../../sim/workloads/workload-plan.ts';

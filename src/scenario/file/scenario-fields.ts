@@ -24,8 +24,7 @@ import {
   valueOrObject,
 } from '../fields/schema-builders.ts';
 import type { ReportError } from '../fields/with-check.ts';
-import type { HostPlan, Scenario, SettingsOverrides } from '../scenario.ts';
-import { CLASSIC_GRADINGS } from '../scenario.ts';
+import { CLASSIC_GRADINGS, type HostPlan, type Scenario, type SettingsOverrides } from '../scenario.ts';
 import { createClusterField } from './cluster-fields.ts';
 import { expectField } from './expectation-fields.ts';
 import { createEntryField } from './fault-field.ts';

@@ -5,8 +5,7 @@
 
 import type { Act } from '../../sim/acts/act.ts';
 import { NETWORK_FAULTS } from '../../sim/acts/link-fault.ts';
-import type { WatchPlan, WorkloadPlan } from '../../sim/workloads/workload-plan.ts';
-import { isAtomicKind } from '../../sim/workloads/workload-plan.ts';
+import { isAtomicKind, type WatchPlan, type WorkloadPlan } from '../../sim/workloads/workload-plan.ts';
 import { HEAL_ACT_NUMBER } from '../expand/acts.ts';
 import { NUMBERS_PER_ENTRY } from '../faults/expansion/expansion.ts';
 import { toLatencyField } from '../faults/links/latency.ts';

@@ -7,8 +7,7 @@ import type { HostConnector } from '../../api/test-parts.ts';
 import type { Operation } from '../../base/model/operation.ts';
 import { nameServiceHosts } from '../../scenario/processes.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import type { ExternalResponse } from '../services/node/http/external-request.ts';
-import { encodeHttpRequest } from '../services/node/http/external-request.ts';
+import { type ExternalResponse, encodeHttpRequest } from '../services/node/http/external-request.ts';
 import { DECOMPRESSORS } from '../services/node/http/fetch.ts';
 import { DEFAULT_PORT } from '../services/node/http/store-routes.ts';
 

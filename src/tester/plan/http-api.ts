@@ -2,8 +2,7 @@
 import type { Json } from '../../base/lib/json.ts';
 import type { ClientRequest } from '../../scenario/protocol.ts';
 import type { LearnedResponses } from './baseline.ts';
-import type { ResponsePattern, ResponseRules, Routes } from './store-api.ts';
-import { nameRoute } from './store-api.ts';
+import { nameRoute, type ResponsePattern, type ResponseRules, type Routes } from './store-api.ts';
 
 export interface HttpRoute extends ResponseRules {
   readonly method: string;

@@ -1,6 +1,5 @@
 import type { RaceSchedule } from '../plan/race-schedule.ts';
-import type { TableChange } from '../services/traffic/stored-data.ts';
-import { subtract } from '../services/traffic/stored-data.ts';
+import { subtract, type TableChange } from '../services/traffic/stored-data.ts';
 import { type ControlKind, measureNoise, type Noise } from './check/noise.ts';
 import { listEffects, type Observation, toResponseTable } from './check/observation.ts';
 import type { Player } from './play/player.ts';

@@ -2,12 +2,10 @@
 
 import { must } from '../../../base/lib/assert.ts';
 import { rotate } from '../../../base/lib/order.ts';
-import type { Script } from '../../../base/lib/script.ts';
-import { mapTogether } from '../../../base/lib/script.ts';
+import { mapTogether, type Script } from '../../../base/lib/script.ts';
 import type { KeyReadBack } from '../../../check/recovery/read-back.ts';
 import { Members } from '../../../scenario/members.ts';
-import type { Scenario } from '../../../scenario/scenario.ts';
-import { listServerHosts } from '../../../scenario/scenario.ts';
+import { listServerHosts, type Scenario } from '../../../scenario/scenario.ts';
 import type { ClusterClient } from '../../../sim/clients/cluster-client.ts';
 
 /** A shard with one host's share of randomly placed keys is missed with a chance below e^-4, or 2 %. */

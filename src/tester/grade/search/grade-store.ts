@@ -17,8 +17,7 @@ import type { GradingOptions } from './grader.ts';
 import { CRASH_KINDS, Row } from './row.ts';
 import { RowRunner } from './row-runner.ts';
 import type { RunFailure } from './run-failure.ts';
-import type { Situation } from './situations.ts';
-import { listSituations, planRun, SAVED_MIXTURES } from './situations.ts';
+import { listSituations, planRun, SAVED_MIXTURES, type Situation } from './situations.ts';
 import { listMixtures } from './survived.ts';
 
 /** Without a limit, these runs are made however slow the machine is. Three seeds begin with each of the likeliest faults. */

@@ -3,8 +3,7 @@
 import { maskStart, maskText } from '../../../base/os/secrets.ts';
 import { TraceIndex } from '../../../check/trace/trace-index.ts';
 import { withoutIdleRows } from '../../../runner/run/idle-rows.ts';
-import type { JudgedRow } from '../../../runner/run/judge.ts';
-import { judge } from '../../../runner/run/judge.ts';
+import { type JudgedRow, judge } from '../../../runner/run/judge.ts';
 import { readRecovery } from '../../../runner/run/recovery/judge-recovery.ts';
 import { listNeededFunctions } from '../../../runner/run/recovery/judge-workload.ts';
 import { tallyRun } from '../../../runner/run/tally.ts';
@@ -25,8 +24,7 @@ import { findColumn, findPromise, getReadChecker, listChecks, listModels } from 
 import { countRefusals } from './count-refusals.ts';
 import { collectFaultFacts, listGaps, type TestedRun } from './gaps.ts';
 import { findHostRoles, type HostRoles } from './host-roles.ts';
-import type { Service } from './measure-service.ts';
-import { measureService } from './measure-service.ts';
+import { measureService, type Service } from './measure-service.ts';
 import { describeFailure, type RecordedFailure, withoutConsequences } from './run-failure.ts';
 
 /** What a run adds to its row. */

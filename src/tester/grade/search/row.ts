@@ -1,7 +1,6 @@
 /** Sums up the runs of one situation. `verdicts.ts` decides its cells. */
 
-import type { Coverage } from '../../../runner/run/recovery/coverage.ts';
-import { addCoverage } from '../../../runner/run/recovery/coverage.ts';
+import { addCoverage, type Coverage } from '../../../runner/run/recovery/coverage.ts';
 import type { AcceptedKeys } from '../../../runner/search/accepted/accepted-keys.ts';
 import { isUnchecked } from '../../../scenario/promises.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
@@ -9,8 +8,7 @@ import { NEW_LEADERS } from '../../nemesis/catalogue.ts';
 import type { RoundChoice } from '../../nemesis/plan/expand.ts';
 import { isBudgetSpent, isTried, mergeCrashPoints, needsOtherLoad } from '../../nemesis/tried-points.ts';
 import type { CrashPoint, RareWork } from '../../plan/rounds/scripts.ts';
-import type { Column } from './checks.ts';
-import { COLUMNS, findColumn, getReadChecker, listModels } from './checks.ts';
+import { COLUMNS, type Column, findColumn, getReadChecker, listModels } from './checks.ts';
 import type { RunGrade } from './graded-run.ts';
 import type { OwnRun } from './planned-run.ts';
 import type { RowFailure, RunFailure, SavedFailure } from './run-failure.ts';

@@ -1,8 +1,7 @@
 /** Carries out the steps of a schedule. */
 
 import type { RaceStep } from '../../plan/race-schedule.ts';
-import type { Response, Statement, Wait } from '../check/observation.ts';
-import { isRefused } from '../check/observation.ts';
+import { isRefused, type Response, type Statement, type Wait } from '../check/observation.ts';
 import { type FlowRequest, UntestableError } from './flow.ts';
 import { type FlowRun, hasEnded, RESPONSE_TIMEOUT_MS, type SentRequest } from './flow-run.ts';
 import type { LiveExchange } from './session.ts';

@@ -1,8 +1,7 @@
 /** What the schemas of all transports share: patterns of responses, and placeholders in requests. */
 
 import * as v from 'valibot';
-import type { Json } from '../../../base/lib/json.ts';
-import { mapTexts } from '../../../base/lib/json.ts';
+import { type Json, mapTexts } from '../../../base/lib/json.ts';
 import { joinWithAnd, joinWithOr } from '../../../base/lib/words.ts';
 import { matching, oneOf, text } from '../../../scenario/fields/scalars.ts';
 import type { Schema } from '../../../scenario/fields/schema-builders.ts';
@@ -16,14 +15,11 @@ import {
   required,
   scalar,
 } from '../../../scenario/fields/schema-builders.ts';
-import type { ReportError } from '../../../scenario/fields/with-check.ts';
-import { withCheck } from '../../../scenario/fields/with-check.ts';
+import { type ReportError, withCheck } from '../../../scenario/fields/with-check.ts';
 import { KEY_WORKLOADS } from '../../../sim/workloads/single-keys.ts';
-import type { WorkloadKind } from '../../../sim/workloads/workload-plan.ts';
-import { isAtomicKind, listWrites } from '../../../sim/workloads/workload-plan.ts';
+import { isAtomicKind, listWrites, type WorkloadKind } from '../../../sim/workloads/workload-plan.ts';
 import { removePlaceholders } from '../../plan/placeholders.ts';
-import type { Routes } from '../../plan/store-api.ts';
-import { canMissKey, GRPC_STATUSES, listApis, ROUTE_NAMES } from '../../plan/store-api.ts';
+import { canMissKey, GRPC_STATUSES, listApis, ROUTE_NAMES, type Routes } from '../../plan/store-api.ts';
 
 export const ROUTE_HELP = {
   read: 'reads {key}',

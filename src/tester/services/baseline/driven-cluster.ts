@@ -1,14 +1,12 @@
 /** A run of a cluster that scripts drive. Its load waits until one lets it begin. */
 
 import { assert, must } from '../../../base/lib/assert.ts';
-import type { Script } from '../../../base/lib/script.ts';
-import { runScript, sleep } from '../../../base/lib/script.ts';
+import { runScript, type Script, sleep } from '../../../base/lib/script.ts';
 import { findCode } from '../../../runner/run/scenario-kind.ts';
 import { openSimulation } from '../../../runner/run/simulation.ts';
 import { createRecorder } from '../../../runner/run/trace.ts';
 import { runsApplication } from '../../../scenario/processes.ts';
-import type { Scenario } from '../../../scenario/scenario.ts';
-import { listTargetHosts } from '../../../scenario/scenario.ts';
+import { listTargetHosts, type Scenario } from '../../../scenario/scenario.ts';
 import type { ClusterClient } from '../../../sim/clients/cluster-client.ts';
 import { RequestQueue } from '../../../sim/clients/request-queue.ts';
 import type { ServingNode } from '../../../sim/clients/serving-node.ts';

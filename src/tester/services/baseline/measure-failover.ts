@@ -4,11 +4,9 @@
  */
 
 import { rotate } from '../../../base/lib/order.ts';
-import type { Script } from '../../../base/lib/script.ts';
-import { runScript, sleep } from '../../../base/lib/script.ts';
+import { runScript, type Script, sleep } from '../../../base/lib/script.ts';
 import { countCoveringKeys } from '../../../runner/run/recovery/covering-writes.ts';
-import type { Scenario } from '../../../scenario/scenario.ts';
-import { listServerHosts, listTargetHosts } from '../../../scenario/scenario.ts';
+import { listServerHosts, listTargetHosts, type Scenario } from '../../../scenario/scenario.ts';
 import { NETWORK_FAULTS } from '../../../sim/acts/link-fault.ts';
 import { SimulatedHostControls } from '../../../sim/world/host-controls.ts';
 import type { Baseline } from '../../plan/baseline.ts';

@@ -2,8 +2,7 @@
 
 import type { Script } from '../../../base/lib/script.ts';
 import type { Framing } from '../../plan/store-api.ts';
-import type { StoreExchange } from '../responses/response-kind.ts';
-import { SERVER_ERROR } from '../responses/response-kind.ts';
+import { SERVER_ERROR, type StoreExchange } from '../responses/response-kind.ts';
 
 /** Reads a key that was never written, at every host. */
 type ReadAll = (framing: Framing) => Script<readonly StoreExchange[]>;

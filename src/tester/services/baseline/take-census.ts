@@ -1,12 +1,9 @@
 /** Runs a short load and the final reads on a healthy cluster, and counts what its hosts do. */
 
 import { must } from '../../../base/lib/assert.ts';
-import type { Script } from '../../../base/lib/script.ts';
-import { mapTogether, sleep } from '../../../base/lib/script.ts';
-import type { Access } from '../../../check/recovery/accesses.ts';
-import { isRead, isWrite } from '../../../check/recovery/accesses.ts';
-import type { RecoveredRun } from '../../../check/recovery/checkers.ts';
-import { listFullyRead } from '../../../check/recovery/checkers.ts';
+import { mapTogether, type Script, sleep } from '../../../base/lib/script.ts';
+import { type Access, isRead, isWrite } from '../../../check/recovery/accesses.ts';
+import { listFullyRead, type RecoveredRun } from '../../../check/recovery/checkers.ts';
 import { listAnsweringHosts, listDenyingHosts } from '../../../check/recovery/hosts.ts';
 import { type KeyReadBack, readBack } from '../../../check/recovery/read-back.ts';
 import type { TraceIndex } from '../../../check/trace/trace-index.ts';

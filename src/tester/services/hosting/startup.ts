@@ -7,8 +7,7 @@
 
 import { must } from '../../../base/lib/assert.ts';
 import { findBothCauses } from '../../../base/lib/error-cause.ts';
-import type { Script } from '../../../base/lib/script.ts';
-import { runScript } from '../../../base/lib/script.ts';
+import { runScript, type Script } from '../../../base/lib/script.ts';
 import { isStandby } from '../../../scenario/processes.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import type { Host } from '../../../sim/world/host.ts';

@@ -1,8 +1,7 @@
 /** Adds the states of services to the checker `convergence`. */
 
 import type { RecoveredRun } from '../../../check/recovery/checkers.ts';
-import type { HostState } from '../../../check/recovery/states.ts';
-import { checkStates } from '../../../check/recovery/states.ts';
+import { checkStates, type HostState } from '../../../check/recovery/states.ts';
 import type { Judgement } from '../../../check/trace/witness.ts';
 import { undecided } from '../../../check/verdict.ts';
 import { createWording } from '../../../runner/run/create-wording.ts';

@@ -1,6 +1,5 @@
 import { maskVaryingWords } from '../../../base/lib/varying-words.ts';
-import type { Caveat } from '../../../base/model/caveat.ts';
-import { mergeCaveats } from '../../../base/model/caveat.ts';
+import { type Caveat, mergeCaveats } from '../../../base/model/caveat.ts';
 import type { EventOf } from '../../../check/trace/trace-index.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import type { CommonNote } from '../../../sim/trace/kinds.ts';

@@ -1,6 +1,5 @@
 import { LOOPBACK_ADDRESS } from '../../plan/addresses.ts';
-import type { EphemeralPorts, Machine } from './machine.ts';
-import { FIRST_EPHEMERAL_PORT } from './machine.ts';
+import { type EphemeralPorts, FIRST_EPHEMERAL_PORT, type Machine } from './machine.ts';
 import type { KernelProcess } from './process.ts';
 import type { Datagram } from './segment.ts';
 import { isReachable, type Route } from './tcp-stack.ts';

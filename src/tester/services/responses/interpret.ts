@@ -4,11 +4,9 @@ import { missing } from '../../../base/lib/assert.ts';
 import type { Answer, ClientRequest } from '../../../scenario/protocol.ts';
 import type { ResponseRules } from '../../plan/store-api.ts';
 import { seemsResult } from './likely-reading.ts';
-import type { ResponseKnowledge } from './response-case.ts';
-import { createResponseCase } from './response-case.ts';
+import { createResponseCase, type ResponseKnowledge } from './response-case.ts';
 import type { ResponseGuess, StoreResponse } from './response-kind.ts';
-import type { Basis, RuleName } from './rules.ts';
-import { ERROR, findResult, RULES } from './rules.ts';
+import { type Basis, ERROR, findResult, RULES, type RuleName } from './rules.ts';
 import { listMeanings, suggestPattern, withoutDrifts } from './suggest-pattern.ts';
 
 export interface Reading {

@@ -6,8 +6,7 @@ import type { LearnedResponses } from '../../plan/baseline.ts';
 import type { Routes } from '../../plan/store-api.ts';
 import { learnDetails, letVary } from './details.ts';
 import { mayMeanMissing } from './learn.ts';
-import type { StoreExchange, StoreResponse } from './response-kind.ts';
-import { getKind, hasKind, saysRefusal } from './response-kind.ts';
+import { getKind, hasKind, type StoreExchange, type StoreResponse, saysRefusal } from './response-kind.ts';
 
 /** Such an operation, or the read of a key that was deleted. */
 export interface ProbedChange extends StoreExchange {

@@ -1,14 +1,11 @@
 /** A response with all that is known for reading it. */
 
-import type { Json } from '../../../base/lib/json.ts';
-import { tryParseJson } from '../../../base/lib/json.ts';
+import { type Json, tryParseJson } from '../../../base/lib/json.ts';
 import type { ClientRequest } from '../../../scenario/protocol.ts';
-import type { LearnedResponses } from '../../plan/baseline.ts';
-import { NOTHING_LEARNED } from '../../plan/baseline.ts';
+import { type LearnedResponses, NOTHING_LEARNED } from '../../plan/baseline.ts';
 import type { ResponsePattern, ResponseRules, Routes, StatedResponse } from '../../plan/store-api.ts';
 import { nameRoute } from '../../plan/store-api.ts';
-import type { Change } from './details.ts';
-import { listChanges, mayDenyValue } from './details.ts';
+import { type Change, listChanges, mayDenyValue } from './details.ts';
 import type { StoreResponse } from './response-kind.ts';
 import { getKind, hasKind, isFreeText, isSuccessStatus, listLines } from './response-kind.ts';
 import { compileTemplate, findJsonField, readValueAt } from './templates.ts';

@@ -4,8 +4,7 @@
  */
 
 import { hashText } from '../../../base/lib/hash.ts';
-import type { Json } from '../../../base/lib/json.ts';
-import { tryParseJson } from '../../../base/lib/json.ts';
+import { type Json, tryParseJson } from '../../../base/lib/json.ts';
 import { writtenValue } from '../../../base/model/operation.ts';
 import type { Answer, ClientRequest } from '../../../scenario/protocol.ts';
 import { RANDOM_VALUE_LENGTH } from '../../../sim/clients/draw-operation.ts';

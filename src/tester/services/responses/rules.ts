@@ -2,12 +2,10 @@
 
 import { writtenValue } from '../../../base/model/operation.ts';
 import type { Answer } from '../../../scenario/protocol.ts';
-import type { ResponsePattern } from '../../plan/store-api.ts';
-import { canMissKey } from '../../plan/store-api.ts';
+import { canMissKey, type ResponsePattern } from '../../plan/store-api.ts';
 import { formatDetail, hasErrorCode } from './details.ts';
 import { guessResult, MISSING } from './likely-reading.ts';
-import type { ResponseCase } from './response-case.ts';
-import { matchesPattern } from './response-case.ts';
+import { matchesPattern, type ResponseCase } from './response-case.ts';
 import {
   beginsWithError,
   hasKind,

@@ -1,8 +1,7 @@
 /** Describes an unfamiliar response as an item of `responses`, so that it matches its like at other keys and times. */
 
 import type { Json } from '../../../base/lib/json.ts';
-import type { StatedResponse } from '../../plan/store-api.ts';
-import { canMissKey } from '../../plan/store-api.ts';
+import { canMissKey, type StatedResponse } from '../../plan/store-api.ts';
 import { isInteger, listChanges, listDetails, mayDenyValue, nameMember, TOKEN } from './details.ts';
 import type { ResponseCase } from './response-case.ts';
 import { isFreeText, isJsonDocument, listJsonMembers, listLines, maskLine } from './response-kind.ts';

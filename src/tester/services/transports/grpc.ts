@@ -7,13 +7,11 @@ import { must } from '../../../base/lib/assert.ts';
 import { mapTexts } from '../../../base/lib/json.ts';
 import { LIMITS } from '../../../base/lib/limits.ts';
 import { getMessage } from '../../../systems/sandbox/error-context.ts';
-import type { GrpcApi, GrpcRoute } from '../../plan/store-api.ts';
-import { GRPC_STATUSES } from '../../plan/store-api.ts';
+import { GRPC_STATUSES, type GrpcApi, type GrpcRoute } from '../../plan/store-api.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { GrpcMethod } from '../node/codecs/protobuf.ts';
 import { isTooLarge, TOO_LONG } from '../node/http/store-routes.ts';
-import type { StoreResponse } from '../responses/response-kind.ts';
-import { NOT_FOUND, SERVER_ERROR, SUCCESS } from '../responses/response-kind.ts';
+import { NOT_FOUND, SERVER_ERROR, type StoreResponse, SUCCESS } from '../responses/response-kind.ts';
 import type { ConnectionPool, Lease, Link } from './connection-pool.ts';
 import type { Deliver } from './template-transport.ts';
 

@@ -16,8 +16,7 @@ import { addressRequest, DEFAULT_PORT, decodeBody, toStoreRequest } from '../nod
 import type { StoreResponse } from '../responses/response-kind.ts';
 import { findHeader } from '../traffic/http.ts';
 import { ConnectionPool, SocketLink } from './connection-pool.ts';
-import type { HttpOutcome } from './http-client.ts';
-import { sendHttpRequest } from './http-client.ts';
+import { type HttpOutcome, sendHttpRequest } from './http-client.ts';
 import { createTemplateTransport, type Deliver } from './template-transport.ts';
 
 /** Longer paths and bodies are cut in the trace. */

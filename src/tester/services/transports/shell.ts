@@ -7,11 +7,9 @@ import type { ProgramEnd } from '../native/program-end.ts';
 import { TOO_LONG } from '../node/http/store-routes.ts';
 import { SERVER_ERROR } from '../responses/response-kind.ts';
 import { ClientTraffic } from './client-traffic.ts';
-import type { ClientProcess, StartClient } from './command.ts';
-import { fillCommandWords } from './command.ts';
+import { type ClientProcess, fillCommandWords, type StartClient } from './command.ts';
 import { Dialogue } from './dialogue.ts';
-import type { Deliver } from './template-transport.ts';
-import { fillLines, formatResponse, refuseLineBreak } from './template-transport.ts';
+import { type Deliver, fillLines, formatResponse, refuseLineBreak } from './template-transport.ts';
 
 /** In a baseline, a REPL that has been silent for this long has started. */
 const GREETING_PAUSE_MS = 1500;

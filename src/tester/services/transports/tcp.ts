@@ -1,16 +1,13 @@
 import { splitCommand } from '../../../systems/process/command-words.ts';
-import type { Framing, TcpApi, TextRoute } from '../../plan/store-api.ts';
-import { ROUTE_NAMES } from '../../plan/store-api.ts';
+import { type Framing, ROUTE_NAMES, type TcpApi, type TextRoute } from '../../plan/store-api.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { KernelProcess } from '../kernel/process.ts';
 import { TOO_LONG } from '../node/http/store-routes.ts';
 import { listLines, SERVER_ERROR } from '../responses/response-kind.ts';
 import { decodeCacheResponse, encodeRespArray, isOneRespValue } from './cache-protocols.ts';
 import { type ConnectionPool, type Lease, SocketLink } from './connection-pool.ts';
-import type { Question } from './dialogue.ts';
-import { Dialogue } from './dialogue.ts';
-import type { Deliver, TemplateRequest } from './template-transport.ts';
-import { fillLines, refuseLineBreak } from './template-transport.ts';
+import { Dialogue, type Question } from './dialogue.ts';
+import { type Deliver, fillLines, refuseLineBreak, type TemplateRequest } from './template-transport.ts';
 
 const NEWLINES = { lf: '\n', crlf: '\r\n', none: '' } as const;
 /** In a baseline, a server that has been silent for this long has no greeting, or has ended it. */

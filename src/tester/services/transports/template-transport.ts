@@ -6,14 +6,11 @@ import { fillForTarget } from '../../plan/placeholders.ts';
 import type { Framing, ResponseRules, Routes, TextRoute } from '../../plan/store-api.ts';
 import { nameRoute } from '../../plan/store-api.ts';
 import type { Kernel } from '../kernel/kernel.ts';
-import type { RequestContext, Transport } from '../kernel/program.ts';
-import { replyOnce } from '../kernel/program.ts';
+import { type RequestContext, replyOnce, type Transport } from '../kernel/program.ts';
 import { DEFAULT_PORT, NO_EFFECT, UNKNOWN } from '../node/http/store-routes.ts';
 import { isServed, type Reading, readResponse } from '../responses/interpret.ts';
-import type { StoreExchange, StoreResponse } from '../responses/response-kind.ts';
-import { listLines } from '../responses/response-kind.ts';
-import type { Encode, SentOperation } from '../responses/templates.ts';
-import { escapeJson, fillTemplate } from '../responses/templates.ts';
+import { listLines, type StoreExchange, type StoreResponse } from '../responses/response-kind.ts';
+import { type Encode, escapeJson, fillTemplate, type SentOperation } from '../responses/templates.ts';
 import { RequestNumbers } from './request-numbers.ts';
 
 /** One operation on its way to a host. */

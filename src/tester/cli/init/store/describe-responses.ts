@@ -1,8 +1,7 @@
 /** Derives the `value`, `missing` and `ok` of a route from responses whose meaning is known. */
 import type { Json } from '../../../../base/lib/json.ts';
 import type { ResponsePattern } from '../../../plan/store-api.ts';
-import type { StoreResponse } from '../../../services/responses/response-kind.ts';
-import { listJsonFields } from '../../../services/responses/response-kind.ts';
+import { listJsonFields, type StoreResponse } from '../../../services/responses/response-kind.ts';
 import { generalizeText, listValuePlaces } from '../../../services/responses/templates.ts';
 
 /** A response to a request for `key`. */

@@ -4,8 +4,7 @@
  */
 
 import { hashText } from '../../../../base/lib/hash.ts';
-import type { Script } from '../../../../base/lib/script.ts';
-import { mapTogether, sleep } from '../../../../base/lib/script.ts';
+import { mapTogether, type Script, sleep } from '../../../../base/lib/script.ts';
 import type { Members } from '../../../../scenario/members.ts';
 import type { StateGoal } from '../../../../scenario/processes.ts';
 import type { StateNote } from '../../../../sim/trace/kinds.ts';

@@ -1,6 +1,5 @@
 import { Dice, openStream } from '../../../../base/lib/random.ts';
-import type { Script } from '../../../../base/lib/script.ts';
-import { mapTogether, runScript, sleep } from '../../../../base/lib/script.ts';
+import { mapTogether, runScript, type Script, sleep } from '../../../../base/lib/script.ts';
 import { DEFAULT_RECOVERY_TICKS } from '../../../../scenario/expectation.ts';
 import type { Members } from '../../../../scenario/members.ts';
 import { isStandby, runsApplication, type StateGoal } from '../../../../scenario/processes.ts';
@@ -17,8 +16,7 @@ import type { ActionPlan } from '../../../plan/services.ts';
 import type { KernelNode } from '../kernel-node.ts';
 import type { HostService, WorkloadRequests } from '../workload-requests.ts';
 import { compareStates } from './compare-states.ts';
-import type { Failure, Workplace } from './procedure.ts';
-import { Procedure, poll } from './procedure.ts';
+import { type Failure, Procedure, poll, type Workplace } from './procedure.ts';
 
 type ActionNote = Extract<CommonNote, { kind: 'action' }>;
 

@@ -3,13 +3,11 @@
 import { must } from '../../../../base/lib/assert.ts';
 import { rotate } from '../../../../base/lib/order.ts';
 import { openStream } from '../../../../base/lib/random.ts';
-import type { Script } from '../../../../base/lib/script.ts';
-import { mapTogether, sleep } from '../../../../base/lib/script.ts';
+import { mapTogether, type Script, sleep } from '../../../../base/lib/script.ts';
 import { key as toKey } from '../../../../base/model/ids.ts';
 import type { Operation } from '../../../../base/model/operation.ts';
 import { DEFAULT_RECOVERY_TICKS } from '../../../../scenario/expectation.ts';
-import type { Scenario } from '../../../../scenario/scenario.ts';
-import { listTargetHosts } from '../../../../scenario/scenario.ts';
+import { listTargetHosts, type Scenario } from '../../../../scenario/scenario.ts';
 import { createFirstWrite, drawRandomValue } from '../../../../sim/clients/draw-operation.ts';
 import { MAX_OPERATIONS } from '../../../../sim/workloads/workload-plan.ts';
 import type { ServicesCode } from '../services-code.ts';

@@ -5,8 +5,7 @@ import { LIMITS } from '../../../../base/lib/limits.ts';
 import type { Answer } from '../../../../scenario/protocol.ts';
 import type { HttpRoute } from '../../../plan/http-api.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
-import type { Encode, SentOperation } from '../../responses/templates.ts';
-import { escapeJson, fillTemplate } from '../../responses/templates.ts';
+import { type Encode, escapeJson, fillTemplate, type SentOperation } from '../../responses/templates.ts';
 
 export interface HttpRequest {
   readonly method: string;
