@@ -2,7 +2,7 @@
 
 import { checkFinalAgreement } from '../../../check/recovery/checkers.ts';
 import { checkWatchOrder } from '../../../check/recovery/watch-order.ts';
-import { checkClients } from '../../../check/trace/clients.ts';
+import { type ClientHost, checkClients } from '../../../check/trace/clients.ts';
 import { checkExercised } from '../../../check/trace/exercised.ts';
 import type { TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { Judgement } from '../../../check/trace/witness.ts';
@@ -14,12 +14,13 @@ import { byFinalReads, listAccesses } from '../../../runner/run/recovery/judge-r
 import { judgeLoad } from '../../../runner/run/recovery/judge-workload.ts';
 import { isSkippedSetUp, listSkippedSetUps } from '../../../runner/run/skipped-set-ups.ts';
 import type { CheckerName } from '../../../scenario/expectation.ts';
+import { nameServiceHosts } from '../../../scenario/processes.ts';
 import { isUnchecked } from '../../../scenario/promises.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import type { RareEvent } from '../../../sim/trace/event.ts';
+import { hostNumber } from '../../../sim/world/node-ids.ts';
 import { listBaselineRemarks } from '../../plan/baseline.ts';
 import { countAction, judgeFutileActions } from './count-actions.ts';
-import { listClientHosts } from './judge-clients.ts';
 import { addStates } from './judge-states.ts';
 import { listCaveats, type Warning } from './list-caveats.ts';
 
@@ -119,4 +120,18 @@ function addBaselineFailure(row: JudgedRow, { baseline }: Scenario): JudgedRow {
     seen: 'failed in the baseline, but not in this run',
     witness,
   };
+}
+
+/** Lists the hosts that the checker `clients` judges. The status of a command is all that it reports. */
+function listClientHosts({ hosts, startup, expectations, system }: Scenario): readonly ClientHost[] {
+  // With a fixed end, a client with a file may be a worker that runs for ever, if something else judges the run.
+  const hasOtherJudge = expectations.length > 0 || system?.code?.hasAlways === true;
+  const names = nameServiceHosts(hosts);
+  return hosts.flatMap(({ number, process }): readonly ClientHost[] => {
+    if (process?.role === undefined) return [];
+    const mustExit = process.command !== undefined || startup?.endsWithClients === true || !hasOtherJudge;
+    const name = names[number - 1] ?? '';
+    const isNode = (node: number): boolean => hostNumber(node, hosts.length) === number;
+    return [{ name, service: process.service, mustExit, isNode }];
+  });
 }
