@@ -110,7 +110,7 @@ const REASONS = {
       'the settings let the ring be in flux, or points judge the run; any other is undecided',
     ],
   ],
-  'tester/services/judge/list-caveats.ts': [
+  'tester/judge/list-caveats.ts': [
     ["kind: 'warning'", SETTING],
     ["kind: 'warning'", NO_PASS],
     [

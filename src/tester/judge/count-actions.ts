@@ -1,14 +1,14 @@
 /** Counts what the actions of a run have achieved. */
 
-import type { TraceIndex } from '../../../check/trace/trace-index.ts';
-import type { Judgement } from '../../../check/trace/witness.ts';
-import { vacuous } from '../../../check/verdict.ts';
-import type { ActionCoverage } from '../../../runner/run/recovery/coverage.ts';
-import type { Scenario } from '../../../scenario/scenario.ts';
-import { hostNumber } from '../../../sim/world/node-ids.ts';
-import { findAction } from '../../plan/actions.ts';
-import type { RareWork } from '../../plan/rounds/scripts.ts';
-import { adviseOnShell } from '../../plan/shell-syntax.ts';
+import type { TraceIndex } from '../../check/trace/trace-index.ts';
+import type { Judgement } from '../../check/trace/witness.ts';
+import { vacuous } from '../../check/verdict.ts';
+import type { ActionCoverage } from '../../runner/run/recovery/coverage.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { hostNumber } from '../../sim/world/node-ids.ts';
+import { findAction } from '../plan/actions.ts';
+import type { RareWork } from '../plan/rounds/scripts.ts';
+import { adviseOnShell } from '../plan/shell-syntax.ts';
 
 /** A `stopped` command that seems to need a shell and has changed no file is no success, whatever its exit status. */
 export function countAction({ actions }: TraceIndex, { hosts }: Scenario, name: string): ActionCoverage {

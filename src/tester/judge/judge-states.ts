@@ -1,15 +1,15 @@
 /** Adds the states of services to the checker `convergence`. */
 
-import type { RecoveredRun } from '../../../check/recovery/checkers.ts';
-import { checkStates, type HostState } from '../../../check/recovery/states.ts';
-import type { Judgement } from '../../../check/trace/witness.ts';
-import { undecided } from '../../../check/verdict.ts';
-import { createWording } from '../../../runner/run/create-wording.ts';
-import { DEFAULT_RECOVERY_TICKS } from '../../../scenario/expectation.ts';
-import type { Scenario } from '../../../scenario/scenario.ts';
-import { hostNumber } from '../../../sim/world/node-ids.ts';
-import { findSecondCommand } from '../../plan/shell-syntax.ts';
-import { groupStateHosts } from '../../plan/state-groups.ts';
+import type { RecoveredRun } from '../../check/recovery/checkers.ts';
+import { checkStates, type HostState } from '../../check/recovery/states.ts';
+import type { Judgement } from '../../check/trace/witness.ts';
+import { undecided } from '../../check/verdict.ts';
+import { createWording } from '../../runner/run/create-wording.ts';
+import { DEFAULT_RECOVERY_TICKS } from '../../scenario/expectation.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { hostNumber } from '../../sim/world/node-ids.ts';
+import { findSecondCommand } from '../plan/shell-syntax.ts';
+import { groupStateHosts } from '../plan/state-groups.ts';
 
 /** Has an entry for each service with a `state`, even if none of its hosts runs. */
 export function groupStates(

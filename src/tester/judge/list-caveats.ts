@@ -1,9 +1,9 @@
-import { maskVaryingWords } from '../../../base/lib/varying-words.ts';
-import { type Caveat, mergeCaveats } from '../../../base/model/caveat.ts';
-import type { EventOf } from '../../../check/trace/trace-index.ts';
-import type { Scenario } from '../../../scenario/scenario.ts';
-import type { CommonNote } from '../../../sim/trace/kinds.ts';
-import { listShellRemarks } from '../../plan/shell-syntax.ts';
+import { maskVaryingWords } from '../../base/lib/varying-words.ts';
+import { type Caveat, mergeCaveats } from '../../base/model/caveat.ts';
+import type { EventOf } from '../../check/trace/trace-index.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import type { CommonNote } from '../../sim/trace/kinds.ts';
+import { listShellRemarks } from '../plan/shell-syntax.ts';
 
 export type Warning = Extract<CommonNote, { readonly kind: 'warned' | 'not-simulated' }>;
 
