@@ -92,7 +92,7 @@ const REASONS = {
     ['no host took over', 'a store may have a fixed leader; those cells show no pass'],
     ['FORWARDED_READS', 'clients see only the leader; the cells for agreement show no pass'],
   ],
-  'runner/report/terminal/coverage.ts': [
+  'tester/services/report/gaps.ts': [
     ['has no faults', SCOPE],
     ['only a few short faults', SCOPE],
   ],
@@ -110,9 +110,9 @@ const REASONS = {
       'the settings let the ring be in flux, or points judge the run; any other is undecided',
     ],
   ],
+  'runner/run/skipped-set-ups.ts': [["kind: 'warning'", NO_PASS]],
   'tester/judge/list-caveats.ts': [
     ["kind: 'warning'", SETTING],
-    ["kind: 'warning'", NO_PASS],
     [
       "kind: 'guessed'",
       'the run has passed under each meaning of the response, or the meaning is a usual one',

@@ -39,13 +39,13 @@ const CHECKERS: Partial<Record<CheckerName, Checker>> = {
 
 export function createServicesJudge(scenario: Scenario): SystemJudge {
   const { baseline, acts, roundLimits } = scenario;
-  const notes: Warning[] = [];
+  const warned: Warning[] = [];
   const skippedSetUps: RareEvent[] = [];
   return {
     remarks: listBaselineRemarks(scenario),
     add(event) {
       if (event.kind === 'noted' && (event.note.kind === 'warned' || event.note.kind === 'not-simulated'))
-        notes.push(event.note);
+        warned.push(event.note);
       if (isSkippedSetUp(event)) skippedSetUps.push(event);
     },
     check: (trace, run) =>
@@ -61,7 +61,7 @@ export function createServicesJudge(scenario: Scenario): SystemJudge {
           ? (judgePanics(trace, scenario).caveats ?? [])
           : undefined;
       return [
-        ...listCaveats(scenario, notes, guessed, crashes),
+        ...listCaveats(scenario, warned, guessed, crashes),
         ...(met === 'no' ? listSkippedSetUps(scenario, skippedSetUps) : []),
       ];
     },
