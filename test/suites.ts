@@ -53,7 +53,7 @@ export const SUITES: readonly Suite[] = [
   },
   { name: 'browser', folders: ['browser', 'cluster/browser', 'tester/browser'], batchSize: 8 },
   { name: 'mutants', folders: ['mutants'], batchSize: 8 },
-  { name: 'arm64', folders: ['arm64'], batchSize: 100 },
+  { name: 'arm64', folders: ['tester/arm64'], batchSize: 100 },
   { name: 'tidy', folders: ['tidy'], batchSize: 100 },
   { name: 'slow', folders: [], batchSize: 24 },
   { name: 'computing', folders: [], batchSize: 100 },

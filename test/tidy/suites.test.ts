@@ -15,7 +15,7 @@ test('the suites of CI run each test file once, whether or not the table has it'
         costs,
       ),
     );
-    t.deepEqual(batches.flat().sort(), files.filter((file) => !file.startsWith('test/arm64/')).sort());
+    t.deepEqual(batches.flat().sort(), files.filter((file) => !file.startsWith('test/tester/arm64/')).sort());
   }
 });
 

@@ -1,7 +1,7 @@
 /** Reads 1 000 small keys from five nodes with round trips of 20 ms, beside the last release. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { application } from '../../cli/application.ts';
-import { buildReleased, RELEASED_VERSION } from '../../cluster/server/build-released.ts';
+import { buildReleased, RELEASED_VERSION } from '../../cli/build-released.ts';
 import { openLinkedCluster } from '../../cluster/server/linked-cluster.ts';
 
 const KEYS = Array.from({ length: 1_000 }, (_, index) => `k${(index * 7) % 1_000}`);

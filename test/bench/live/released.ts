@@ -1,5 +1,5 @@
 /** Measures this build beside the last release. */
-import { buildReleased, RELEASED_VERSION } from '../../cluster/server/build-released.ts';
+import { buildReleased, RELEASED_VERSION } from '../../cli/build-released.ts';
 import type { Contestant } from './contestant.ts';
 import { BUNDLE, openOrrery } from './contestants.ts';
 import type { LoadProcess } from './load-process.ts';

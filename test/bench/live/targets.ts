@@ -1,4 +1,4 @@
-import { RELEASED_VERSION } from '../../cluster/server/build-released.ts';
+import { RELEASED_VERSION } from '../../cli/build-released.ts';
 import type { DiskUse } from './disk-use.ts';
 import type { Kill } from './kill.ts';
 import type { OpenLoop } from './overload.ts';

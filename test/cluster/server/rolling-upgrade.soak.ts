@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import test, { type ExecutionContext } from 'ava';
 import { STORAGES } from '../../../src/cluster/server/storage/engine.ts';
 import { application } from '../../cli/application.ts';
-import { buildReleased, RELEASED_VERSION } from './build-released.ts';
+import { buildReleased, RELEASED_VERSION } from '../../cli/build-released.ts';
 import { HOUR_MS, writeExpiringState } from './expiring-state.ts';
 import { until } from './running.ts';
 import { openShippedCluster, type ShippedCluster, THREE } from './shipped-cluster.ts';

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import test from 'ava';
 import { application, temporaryFolder } from '../../cli/application.ts';
-import { buildReleased, RELEASED_VERSION } from './build-released.ts';
+import { buildReleased, RELEASED_VERSION } from '../../cli/build-released.ts';
 import { send } from './clients.ts';
 import { freePorts, Running, until } from './running.ts';
 

@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { buildReleased, RELEASED_VERSION } from '../../../cluster/server/build-released.ts';
+import { buildReleased, RELEASED_VERSION } from '../../../cli/build-released.ts';
 import { freePorts } from '../../../cluster/server/running.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
 import { computeGrowth } from '../soak.ts';

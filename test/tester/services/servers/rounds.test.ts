@@ -8,7 +8,7 @@ import { addCoverage, type Coverage, listIdleActions } from '../../../../src/run
 import { dropSnapshots } from '../../../../src/runner/run/snapshots.ts';
 import { prepareTestcase } from '../../../../src/tester/load.ts';
 import { isTried } from '../../../../src/tester/nemesis/tried-points.ts';
-import { buildReleased } from '../../../cluster/server/build-released.ts';
+import { buildReleased } from '../../../cli/build-released.ts';
 import { IS_SOAK } from '../../../soak.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
 import { runFirstOfRow } from '../../grade/search/run-row.ts';

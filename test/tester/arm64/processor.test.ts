@@ -3,13 +3,13 @@ import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
-import { runIn } from '../tester/services/native/files/run-command.ts';
-import { loadVariants, runFromSnapshot } from '../tester/services/native/snapshot/runs.ts';
-import { compile } from '../tester/services/native/tracer/record-program.ts';
-import { repositoryRoot } from '../tidy/repository.ts';
+import { repositoryRoot } from '../../tidy/repository.ts';
+import { runIn } from '../services/native/files/run-command.ts';
+import { loadVariants, runFromSnapshot } from '../services/native/snapshot/runs.ts';
+import { compile } from '../services/native/tracer/record-program.ts';
 
 const script = 'for name in processor old-kernel; do cc -w -O1 -pthread -o "$OUT/$name" "$0/$name.c"; done';
-const folder = compile('sh', '-ec', script, join(repositoryRoot, 'test/arm64'));
+const folder = compile('sh', '-ec', script, join(repositoryRoot, 'test/tester/arm64'));
 
 async function runCase(name: string): Promise<readonly string[]> {
   return (await runIn(folder, { services: { app: { command: `./processor ${name}` } } })).lines;

@@ -25,7 +25,7 @@ ln -s which.debianutils "$root/usr/bin/which"
 
 # The checkout is mounted at /work/orrery, where its link node_modules leads here.
 mkdir -p "$root/work/orrery"
-(cd "$here/../.." && cp -R --parents .npmrc package.json package-lock.json src/api/pack/workspaces "$root/work")
+(cd "$here/../../.." && cp -R --parents .npmrc package.json package-lock.json src/api/pack/workspaces "$root/work")
 (cd "$root/work" && npm ci --workspaces --silent --ignore-scripts --no-audit --no-fund --os=linux --cpu=arm64 --libc=glibc)
 
 # Debian has no Node 26. This package holds the official executable, here of the version that runs on this machine.

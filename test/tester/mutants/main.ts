@@ -4,8 +4,8 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { applyMutant } from '../../mutants/mutant.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
-import { applyMutant } from '../mutant.ts';
 import { type Edit, listGuards, readEdits } from './guards.ts';
 
 function mutate(edit: Edit): string {

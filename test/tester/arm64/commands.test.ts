@@ -3,10 +3,10 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
-import { must } from '../../src/base/lib/assert.ts';
-import { APPS } from '../tester/race/apps.ts';
-import { searchForReal } from '../tester/race/recordings.ts';
-import { repositoryRoot } from '../tidy/repository.ts';
+import { must } from '../../../src/base/lib/assert.ts';
+import { repositoryRoot } from '../../tidy/repository.ts';
+import { APPS } from '../race/apps.ts';
+import { searchForReal } from '../race/recordings.ts';
 
 function runTestcase(file: string): { status: number | null; output: string; digest: string | undefined } {
   const { status, stdout, stderr } = spawnSync('./Application', [file, '--seed', '1'], {

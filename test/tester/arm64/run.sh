@@ -4,7 +4,7 @@
 # ARM_CPU names the processor for QEMU, and ARM_PAGES is 4k or 16k.
 set -e
 image=$1
-checkout=$(dirname "$0")/../..
+checkout=$(dirname "$0")/../../..
 temporary=$(mktemp -d)
 trap 'rm -rf "$temporary"' EXIT
 copy=$temporary/checkout

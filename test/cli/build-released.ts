@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { repositoryRoot } from '../../tidy/repository.ts';
+import { repositoryRoot } from '../tidy/repository.ts';
 
 /** The one release that tests and benchmarks compare with. */
 export const RELEASED_VERSION = '0.14.0';

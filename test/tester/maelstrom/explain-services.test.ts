@@ -2,7 +2,7 @@ import test from 'ava';
 import { must } from '../../../src/base/lib/assert.ts';
 import { chooseRowToExplain } from '../../../src/runner/explain/recording.ts';
 import { explainFailure } from '../../../src/runner/explain/story.ts';
-import { replyTo, runScripted, type ScriptedNode } from '../../tester/maelstrom/scripted-runner.ts';
+import { replyTo, runScripted, type ScriptedNode } from './scripted-runner.ts';
 
 /** A counter that acknowledges additions without storing them in lin-kv. */
 const forgetful: ScriptedNode = (_, send) => {

@@ -2,8 +2,8 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Mutant } from '../../mutants/mutant.ts';
 import { filesUnder, repositoryRoot } from '../../tidy/repository.ts';
-import type { Mutant } from '../mutant.ts';
 
 export type Edit = Pick<Mutant, 'name' | 'file' | 'find' | 'replace'>;
 
@@ -48,10 +48,10 @@ const GUARDS = {
 export function listGuards(file: string): readonly (readonly string[])[] {
   const [, guards] = Object.entries(GUARDS).find(([start]) => file.startsWith(start)) ?? [];
   if (guards === undefined)
-    throw new Error(`no tests are listed for ${file}; add them to test/mutants/tester/guards.ts`);
+    throw new Error(`no tests are listed for ${file}; add them to test/tester/mutants/guards.ts`);
   return guards;
 }
 
-export function readEdits(file = join(repositoryRoot, 'test/mutants/tester/edits.json')): readonly Edit[] {
+export function readEdits(file = join(repositoryRoot, 'test/tester/mutants/edits.json')): readonly Edit[] {
   return JSON.parse(readFileSync(file, 'utf8'));
 }

@@ -2,9 +2,9 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
-import { APPLICATION_FILE } from '../../../src/base/os/home.ts';
-import { needs, succeeds, TRACER } from '../../needs.ts';
-import { createFiles } from '../../tester/services/native/files/run-command.ts';
+import { APPLICATION_FILE } from '../../../../src/base/os/home.ts';
+import { needs, succeeds, TRACER } from '../../../needs.ts';
+import { createFiles } from './files/run-command.ts';
 
 const withMounts = needs(TRACER, succeeds('unshare -rm mount -t tmpfs none /mnt', 'a mount namespace')).test;
 const mountSmall = (limit: string) =>

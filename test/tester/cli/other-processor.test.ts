@@ -3,11 +3,11 @@ import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
-import { APPLICATION_FILE } from '../../../../src/base/os/home.ts';
-import { needs, TRACER } from '../../../needs.ts';
-import { createFiles } from '../../../tester/services/native/files/run-command.ts';
-import { repositoryRoot } from '../../../tidy/repository.ts';
-import { redisFor } from './redis-server.ts';
+import { APPLICATION_FILE } from '../../../src/base/os/home.ts';
+import { needs, TRACER } from '../../needs.ts';
+import { redisFor } from '../../runner/search/sweep/redis-server.ts';
+import { repositoryRoot } from '../../tidy/repository.ts';
+import { createFiles } from '../services/native/files/run-command.ts';
 
 const FILES = {
   'real.yaml': 'services: { app: { command: sleep 1 } }\nclients: { user: { command: "true" } }',

@@ -1,4 +1,0 @@
-import '../tester/services/servers/installed.ts';
-import { declareScenarios } from './declare-scenarios.ts';
-
-declareScenarios({ withPrograms: true });

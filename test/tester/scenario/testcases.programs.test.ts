@@ -1,0 +1,4 @@
+import '../services/servers/installed.ts';
+import { declareScenarios } from '../../determinism/declare-scenarios.ts';
+
+declareScenarios({ withPrograms: true });
