@@ -1,7 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import test, { type ImplementationFn } from 'ava';
-import { findTracer } from '../src/tester/services/native/find-tracer.ts';
-import { tryFindInstalled } from '../src/tester/services/servers/recipe.ts';
+import { tryFindProgram } from '../src/systems/process/find-program.ts';
 
 /** Something that a machine may lack. */
 export interface Need {
@@ -12,12 +11,12 @@ export interface Need {
 
 type Declare = (title: string, body: ImplementationFn<[]>) => void;
 
-export const TRACER: Need = { name: 'the tracer', isMet: findTracer() !== undefined };
 export const LINUX: Need = { name: 'Linux', isMet: process.platform === 'linux' };
 
 /** Any one of these programs, in PATH or where distributions put servers. */
 export function anyProgram(...names: readonly string[]): Need {
-  return { name: names.join(' or '), isMet: tryFindInstalled(names) !== undefined };
+  const paths = names.flatMap((name) => [name, `/usr/libexec/${name}`]);
+  return { name: names.join(' or '), isMet: paths.some((path) => tryFindProgram(path) !== undefined) };
 }
 
 /** What `use: redis` starts. */
@@ -33,7 +32,7 @@ export function succeeds(command: string, name = `\`${command}\` to succeed`): N
 }
 
 /**
- * Declares tests that not every machine can run: `needs(TRACER, 'redis-server').test(title, body)`. A string is short for
+ * Declares tests that not every machine can run: `needs(LINUX, 'redis-server').test(title, body)`. A string is short for
  * `anyProgram`. If something is missing, the test is skipped and its title says why. With `NO_SKIPS=1`, as in
  * `.ci/run`, it fails instead.
  */

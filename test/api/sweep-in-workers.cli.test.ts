@@ -5,6 +5,7 @@ import { openScenario } from '../../src/api/open.ts';
 import { createShrinkPolicy } from '../../src/api/sweep-failures.ts';
 import { must } from '../../src/base/lib/assert.ts';
 import { run, sweep } from '../../src/entries/library.ts';
+import { createLoader } from '../../src/runner/open/load.ts';
 import { shrinkFailures } from '../../src/runner/search/sweep/shrink-failures.ts';
 import { TestcaseTally } from '../../src/runner/search/sweep/summary.ts';
 import { temporaryFolder } from '../cli/application.ts';
@@ -80,7 +81,7 @@ test('an abort signal ends a sweep, which rejects with the reason', async (t) =>
 test('an abort signal ends shrinking', async (t) => {
   const folder = temporaryFolder(t);
   writeFileSync(join(folder, 'broken.js'), 'export default () => { throw new Error("no"); };');
-  const opened = openScenario({ title: 'Throws', protocol: 'broken.js', end: 9 }, folder);
+  const opened = openScenario({ title: 'Throws', protocol: 'broken.js', end: 9 }, folder, createLoader());
   const summary = {
     ...new TestcaseTally().summary(),
     groups: [{ kind: 'broken', failure: 'protocol: no', count: 1, seeds: [1] } as const],

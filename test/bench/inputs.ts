@@ -7,6 +7,8 @@ import { assert } from '../../src/base/lib/assert.ts';
 import { HISTORY_FORMATS } from '../check/formats/sample-histories.ts';
 import { application } from '../cli/application.ts';
 import { OVERSIZED_INPUTS, repeatLines } from '../cli/oversized-inputs.ts';
+import { CLUSTER_INPUTS } from '../cluster/cli/oversized-inputs.ts';
+import { TESTER_INPUTS } from '../tester/cli/oversized-inputs.ts';
 import type { Figure } from './measure.ts';
 
 type Files = Readonly<Record<string, string>>;
@@ -72,12 +74,14 @@ const GROWING_INPUTS: readonly GrowingInput[] = [
 
 export function benchInputs(): readonly Figure[] {
   return [
-    ...Object.entries(OVERSIZED_INPUTS).map(([name, [command, createFiles]]) => ({
-      what: `refusing ${name}`,
-      value: measureCpuSeconds(command, 3, createFiles()),
-      unit: 's',
-      bar: 3,
-    })),
+    ...Object.entries({ ...OVERSIZED_INPUTS, ...CLUSTER_INPUTS, ...TESTER_INPUTS }).map(
+      ([name, [command, createFiles]]) => ({
+        what: `refusing ${name}`,
+        value: measureCpuSeconds(command, 3, createFiles()),
+        unit: 's',
+        bar: 3,
+      }),
+    ),
     ...GROWING_INPUTS.map(([name, command, status, createFiles]) => ({
       what: `ten times the size: ${name}`,
       value:

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { readScenarioFile } from '../../src/runner/open/parse/scenario-file.ts';
 import { judgeRun } from '../../src/runner/run/judge-run.ts';
-import { readScenarioFile } from '../../src/tester/scenario/read.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import { cpuMillisOf, type Figure } from './measure.ts';
 

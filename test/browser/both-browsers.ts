@@ -4,7 +4,7 @@
  */
 import test, { type ExecutionContext } from 'ava';
 import { type Browser, type LaunchOptions, launch, type Page } from 'puppeteer-core';
-import { tryFindInstalled } from '../../src/tester/services/servers/recipe.ts';
+import { tryFindProgram } from '../../src/systems/process/find-program.ts';
 import { needs } from '../needs.ts';
 import { browserPath } from './chromium.ts';
 
@@ -17,7 +17,10 @@ const BROWSERS: Record<string, LaunchOptions> = {
     headless: browserPath?.endsWith('shell') ? 'shell' : true,
     args: ['--no-sandbox'],
   },
-  Firefox: { browser: 'firefox', executablePath: tryFindInstalled(['firefox-esr', 'firefox']) ?? '' },
+  Firefox: {
+    browser: 'firefox',
+    executablePath: tryFindProgram('firefox-esr') ?? tryFindProgram('firefox') ?? '',
+  },
 };
 
 const running = new Map<LaunchOptions, Promise<Browser>>();

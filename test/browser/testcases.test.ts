@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { readScenarioFile } from '../../src/runner/open/parse/scenario-file.ts';
 import { readTestcase } from '../../src/runner/open/parse/testcase.ts';
-import { readScenarioFile } from '../../src/tester/scenario/read.ts';
 import { testcases } from '../cli/application.ts';
 import { chooseInMenu, inBrowser, open } from './page.ts';
 
@@ -17,8 +17,9 @@ inBrowser(
     t.true(files.includes('watch/one-hot-key-in-order.yaml'));
     const needsProgram = (file: string) => {
       const text = readFileSync(join(testcases, file), 'utf8');
-      const { protocol, services, command } = readTestcase(text, file, readScenarioFile);
-      return (protocol ?? services ?? command) !== undefined;
+      // Services are unknown to this reader, which throws.
+      const { protocol, command } = readTestcase(text, file, readScenarioFile);
+      return (protocol ?? command) !== undefined;
     };
     t.deepEqual(files.filter(needsProgram), []);
     await page.close();

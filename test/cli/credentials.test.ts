@@ -1,10 +1,7 @@
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import test from 'ava';
 import { maskCredentials } from '../../src/cli/credentials.ts';
 import { checkQueueUrl, maskPassword } from '../../src/cli/sweep/redis.ts';
 import { formatUsageError } from '../../src/cli/usage-error.ts';
-import { runApplication, temporaryFolder } from './application.ts';
 
 const ADDRESSES = [
   'redis://:9041/x@127.0.0.1:1',
@@ -58,21 +55,4 @@ test('an unexpected argument is not printed if it may be part of a token', (t) =
     formatUsageError('Unknown argument: 9041', { command: args[0] ?? '', args, flags: ['token'] });
   t.is(format('serve', '--token', 'my', '9041'), 'there is one argument too many');
   t.is(format('serve', '9041'), "'9041' is one argument too many");
-});
-
-test('the report of an internal error holds no token, and an address with a password is refused without printing it', (t) => {
-  const folder = temporaryFolder(t);
-  writeFileSync(
-    join(folder, 'plant.cjs'),
-    "require('node:fs').readdirSync = () => { throw new RangeError('planted'); };",
-  );
-  const environment = { NODE_OPTIONS: `--require "${join(folder, 'plant.cjs')}"` };
-  // This command only reads a folder, and needs no node.
-  const args = ['snapshot', 'file', '--data', '.', '--token', '9041'];
-  const { status, stderr } = runApplication(args, folder, environment);
-  t.is(status, 70, stderr);
-  t.regex(stderr, /reproduce: .* snapshot file --data \. --token '\*\*\*'\n$/);
-  const at = runApplication(['get', 'k', '--at', 'u:9041@127.0.0.1:1'], folder);
-  t.is(at.status, 64);
-  t.notRegex(at.stderr, /9041/);
 });

@@ -2,7 +2,6 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
-import { formatFirstRequests } from '../../src/cluster/cli/live/first-requests.ts';
 import { IS_SOAK } from '../soak.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import { runShell, temporaryFolder } from './application.ts';
@@ -44,32 +43,3 @@ for (const [index, name] of NAMES.entries()) {
     }
   });
 }
-
-test('the printed requests to a cluster work in a shell, whatever the path of a certificate holds', (t) => {
-  const flags = { tlsCert: 'cert.pem', tlsCa: "it's <mine>.pem", token: 'sesame' };
-  const requests = formatFirstRequests(flags, ['127.0.0.1:1', '127.0.0.1:2']);
-  t.notRegex(requests.join('\n'), /sesame/);
-  // In this script, curl is a function that prints its arguments.
-  const script = `ORRERY_TOKEN=sesame; curl() { printf '%s\\n' "$@"; }; ${requests.join('\n')}`;
-  const auth = 'authorization: Bearer sesame';
-  t.deepEqual(runShell(script, temporaryFolder(t)).trimEnd().split('\n'), [
-    '--cacert',
-    "it's <mine>.pem",
-    '-H',
-    auth,
-    '-X',
-    'PUT',
-    'https://127.0.0.1:1/kv/greeting',
-    '-d',
-    '{"value":"hello"}',
-    '--cacert',
-    "it's <mine>.pem",
-    '-H',
-    auth,
-    'https://127.0.0.1:2/kv/greeting',
-  ]);
-  t.deepEqual(
-    formatFirstRequests({ tlsCert: undefined, tlsCa: undefined, token: undefined }, ['a:1', 'b:2']),
-    [`curl -X PUT http://a:1/kv/greeting -d '{"value":"hello"}'`, 'curl http://b:2/kv/greeting'],
-  );
-});

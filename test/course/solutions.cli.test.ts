@@ -7,11 +7,11 @@ import { runInFramework } from '../../src/course/solution/own-framework.ts';
 import { changeScenario } from '../../src/runner/report/recording/change-scenario.ts';
 import { playScenario } from '../../src/runner/report/recording/played-run.ts';
 import { simulate } from '../../src/runner/run/simulate.ts';
-import { loadTestcase } from '../../src/tester/load.ts';
 import { findFirstDifference } from '../../src/web/branches/branch.ts';
 import { ORRERY_CACHE, temporaryFolder, testcases } from '../cli/application.ts';
 import { follow } from '../cli/follow.ts';
 import { LINUX, needs } from '../needs.ts';
+import { LOADER } from './loader.ts';
 import { type SolutionPlan, writeSolution } from './solution-folder.ts';
 
 // In series, so that each object is compiled once.
@@ -56,7 +56,7 @@ test('the nodes log the same lines in the same order as in their own framework',
   t.teardown(() => Object.assign(process.env, { ORRERY_CACHE: previous }));
   Object.assign(process.env, { ORRERY_CACHE });
   const code = join(folder, 'mp1');
-  const scenario = loadTestcase(join(testcases, 'singlefailure.conf'), { protocol: code }).build(7);
+  const scenario = LOADER.loadTestcase(join(testcases, 'singlefailure.conf'), { protocol: code }).build(7);
   let hosted = '';
   simulate(scenario, { dbgLog: (chunk) => (hosted += chunk) });
   const listLines = (log: string) => log.split('\n').filter((line) => /joined|hello/.test(line));
@@ -170,7 +170,9 @@ test('a fork of a solution equals its original up to the change', (t) => {
   const { ORRERY_CACHE: previous = '' } = process.env;
   t.teardown(() => Object.assign(process.env, { ORRERY_CACHE: previous }));
   Object.assign(process.env, { ORRERY_CACHE });
-  const scenario = loadTestcase(join(testcases, 'read.conf'), { protocol: join(folder, 'mp2') }).build(1);
+  const scenario = LOADER.loadTestcase(join(testcases, 'read.conf'), { protocol: join(folder, 'mp2') }).build(
+    1,
+  );
   const fork = changeScenario(scenario, [{ at: 400, slow: 'n1', by: 10 }]);
   const [before, after] = [scenario, fork].map((one) => playScenario(one).playback);
   t.is(after.log.tick[findFirstDifference(before, after)], 400);
@@ -188,7 +190,7 @@ test('a fork of a membership testcase judges the removals of a solution, which m
     const protocol = join(createProject(t, { mp1: {} }).folder, 'mp1');
     const file = join(protocol, 'MP1Node.cpp');
     writeFileSync(file, readFileSync(file, 'utf8').replace(before, after));
-    const scenario = loadTestcase(join(testcases, 'singlefailure.conf'), { protocol }).build(1);
+    const scenario = LOADER.loadTestcase(join(testcases, 'singlefailure.conf'), { protocol }).build(1);
     const fork = changeScenario(scenario, [{ at: 630, crash: 'n1' }]);
     t.true(fork.endTick > 930);
     t.is(playScenario(fork).playback.outcome.verdict, verdict, after);

@@ -4,10 +4,10 @@ import test from 'ava';
 import { must } from '../../src/base/lib/assert.ts';
 import { readTestcaseText } from '../../src/base/os/read-text.ts';
 import { findTestcases } from '../../src/runner/open/find.ts';
+import { readScenarioFile } from '../../src/runner/open/parse/scenario-file.ts';
 import { testcaseName } from '../../src/runner/open/testcase-name.ts';
 import { judgeRun } from '../../src/runner/run/judge-run.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
-import { readScenarioFile } from '../../src/tester/scenario/read.ts';
 import { IS_SOAK } from '../soak.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 

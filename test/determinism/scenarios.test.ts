@@ -1,3 +1,7 @@
-import { declareScenarios } from './declare-scenarios.ts';
+import { createLoader } from '../../src/runner/open/load.ts';
+import { declareScenarios, isOfTester, SCENARIOS } from './declare-scenarios.ts';
 
-declareScenarios({ withPrograms: false });
+declareScenarios(
+  SCENARIOS.filter((file) => !isOfTester(file)),
+  createLoader(),
+);

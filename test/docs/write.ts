@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { freePorts } from '../cluster/server/running.ts';
+import { freePorts } from '../free-ports.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import { followPage, needsPorts } from './follow-page.ts';
 import { pages, readPage } from './pages.ts';

@@ -2,9 +2,11 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, realpathSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import test from 'ava';
-import { freePorts, Running } from '../cluster/server/running.ts';
+import { Running } from '../cluster/server/running.ts';
 import { deadLinks } from '../docs/dead-links.ts';
-import { needs, REDIS, TRACER } from '../needs.ts';
+import { freePorts } from '../free-ports.ts';
+import { needs, REDIS } from '../needs.ts';
+import { TRACER } from '../tester/tracer.ts';
 import { InstalledPackage } from './installed.ts';
 
 const MAX_PACKAGES = 30;

@@ -5,9 +5,11 @@ import { text } from 'node:stream/consumers';
 import test from 'ava';
 import { OPTIONAL_PACKAGES } from '../../src/base/os/optional-packages.ts';
 import { listen, send } from '../cluster/server/clients.ts';
-import { freePorts, Running, until } from '../cluster/server/running.ts';
+import { Running } from '../cluster/server/running.ts';
+import { freePorts } from '../free-ports.ts';
 import { needs } from '../needs.ts';
 import { redisFor } from '../runner/search/sweep/redis-server.ts';
+import { until } from '../until.ts';
 import { InstalledPackage, NPM_ENVIRONMENT } from './installed.ts';
 
 test('the package installs beside ioredis 5, and --queue gets its own version by the command that it prints', (t) => {

@@ -3,7 +3,8 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { machine } from 'node:os';
 import { join } from 'node:path';
 import test from 'ava';
-import { anyProgram, needs, TRACER } from '../needs.ts';
+import { anyProgram, needs } from '../needs.ts';
+import { TRACER } from '../tester/tracer.ts';
 import { repositoryRoot } from '../tidy/repository.ts';
 import { InstalledPackage } from './installed.ts';
 

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { parseScenario } from '../../src/tester/scenario/read.ts';
+import { parseScenario } from '../../src/runner/open/parse/scenario-file.ts';
 import { assertRefused, BASE, fault } from './bad-file.ts';
 
 for (const [text, advice] of [

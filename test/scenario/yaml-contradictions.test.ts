@@ -1,5 +1,4 @@
 import test from 'ava';
-import { parseScenario } from '../../src/tester/scenario/read.ts';
 import { assertRefused, BASE, fault, type Row } from './bad-file.ts';
 
 const HOST = 'a host, n1 to n5';
@@ -308,16 +307,6 @@ const LEVELS: readonly Row[] = [
     'put takes no from; allowed: from only in a cas',
   ],
 ];
-
-const SERVICES = 'title: t\nheal: 3000\nservices: { shop: { file: shop.js, hosts: 2 } }\n';
-
-test('a late join of a service is refused, not ignored', (t) =>
-  assertRefused(t, `${SERVICES}faults:\n  - { at: 9, join: shop2 }\n`, 'a service has no cluster to join'));
-
-test('a swarm of services draws no workload, so it may have a compare-and-set', (t) => {
-  const text = `${SERVICES}swarm: {}\nfaults:\n  - { at: 9, operation: { cas: a, from: b, value: c } }\n`;
-  t.notThrows(() => parseScenario(text, 'shop.yaml'));
-});
 
 for (const [title, text, message] of [...HOSTS, ...TIMES, ...PARTS, ...LEVELS]) {
   test(`a file with ${title} is refused where it is wrong`, (t) => assertRefused(t, text, message));

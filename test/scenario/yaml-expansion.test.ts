@@ -1,9 +1,9 @@
 import test from 'ava';
+import { parseScenario, readScenarioFile } from '../../src/runner/open/parse/scenario-file.ts';
 import { isScenarioFile, readTestcase } from '../../src/runner/open/parse/testcase.ts';
 import { buildScenario } from '../../src/scenario/build.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
 import type { Act } from '../../src/sim/acts/act.ts';
-import { parseScenario, readScenarioFile } from '../../src/tester/scenario/read.ts';
 
 function build(text: string, seed = 1): Scenario {
   return buildScenario(parseScenario(text, 'x.yaml'), seed);

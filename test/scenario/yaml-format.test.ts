@@ -3,22 +3,16 @@ import { join } from 'node:path';
 import test from 'ava';
 import * as fc from 'fast-check';
 import { formatScenario } from '../../src/runner/open/parse/format-scenario.ts';
+import { parseScenario } from '../../src/runner/open/parse/scenario-file.ts';
 import { buildScenario } from '../../src/scenario/build.ts';
-import type { Scenario } from '../../src/scenario/scenario.ts';
 import { buildClassic } from '../../src/store/classic/conf/build.ts';
 import { parseClassic } from '../../src/store/classic/conf/testcase.ts';
-import { parseScenario } from '../../src/tester/scenario/read.ts';
+import { isOfTester } from '../determinism/declare-scenarios.ts';
 import { IS_SOAK } from '../soak.ts';
 import { filesUnder, repositoryRoot } from '../tidy/repository.ts';
 import { anyScenario } from './any-scenario.ts';
 import { assertSame } from './assert-same.ts';
-
-/** A file states all of its settings, so it cannot say which ones the original has stated. */
-function readBack(scenario: Scenario): Scenario {
-  const { statedSettings } = scenario;
-  const read = buildScenario(parseScenario(formatScenario(scenario), 'written.yaml'), scenario.seed);
-  return { ...read, ...(statedSettings && { statedSettings }) };
-}
+import { checkShelf, readBack, SHELF } from './read-back.ts';
 
 test('any scenario is read back as it was written', async (t) => {
   await fc.assert(
@@ -65,14 +59,8 @@ test('a fault and its end are written as one entry', (t) => {
 });
 
 test('every scenario of the shelf is right, and read back as it was written', (t) => {
-  const files = filesUnder('testcases').filter((path) => path.endsWith('.yaml'));
-  for (const file of files) {
-    const parsed = parseScenario(readFileSync(join(repositoryRoot, file), 'utf8'), file);
-    // A written scenario lists its faults, and has no swarm whose limits a search could use.
-    const { roundLimits: _, ...scenario } = buildScenario(parsed, parsed.seed);
-    assertSame(t, readBack(scenario), scenario, file);
-    t.not(parsed.why, '', file);
-    t.not(parsed.source, '', file);
-    t.true(scenario.expectations.length > 0, file);
-  }
+  checkShelf(
+    t,
+    SHELF.filter((file) => !isOfTester(file)),
+  );
 });

@@ -1,14 +1,13 @@
 import test from 'ava';
+import { parseScenario } from '../../src/runner/open/parse/scenario-file.ts';
 import { formatScenarioHelp, scenarioJsonSchema } from '../../src/runner/open/parse/scenario-help.ts';
 import { CHECKER_NAMES, REQUIRED_STORE_CHECKERS } from '../../src/scenario/expectation.ts';
 import { LEVELS } from '../../src/scenario/fields/scalars.ts';
 import { EXAMPLE } from '../../src/scenario/file/guide.ts';
 import { CLASSIC, DRILL, LAN } from '../../src/store/node/profiles.ts';
-import { TESTER_FIELDS } from '../../src/tester/scenario/file/tester-fields.ts';
-import { parseScenario } from '../../src/tester/scenario/read.ts';
 
 test('the help names every field, every fault and every default', (t) => {
-  const help = formatScenarioHelp(TESTER_FIELDS);
+  const help = formatScenarioHelp();
   for (const words of [
     'title: behaviour that the scenario tests; required without services: a text of 1 to 200 characters',
     'gossipIntervalTicks: interval between the gossip rounds of a node: a whole number of ticks from 1 to 1000000',
@@ -24,7 +23,7 @@ test('the help names every field, every fault and every default', (t) => {
 });
 
 test('the help tells what each checker demands, which are always asked, and shows a file that is right', (t) => {
-  const help = formatScenarioHelp(TESTER_FIELDS);
+  const help = formatScenarioHelp();
   for (const checker of CHECKER_NAMES) t.regex(help, new RegExp(`\n  ${checker}: [a-z]`));
   t.true(help.includes(REQUIRED_STORE_CHECKERS.join(', ')));
   t.regex(help, /\n {2}bridge: two groups/);
@@ -33,7 +32,7 @@ test('the help tells what each checker demands, which are always asked, and show
 });
 
 test('the help tells the profiles as they are, the levels, and what checkers may be asked to say', (t) => {
-  const help = formatScenarioHelp(TESTER_FIELDS);
+  const help = formatScenarioHelp();
   for (const [name, settings] of [
     ['drill', DRILL],
     ['lan', LAN],
@@ -60,7 +59,7 @@ test('the help tells the profiles as they are, the levels, and what checkers may
 });
 
 test('the JSON Schema has the fields, defaults and limits of the table', (t) => {
-  const schema = scenarioJsonSchema(TESTER_FIELDS) as unknown as {
+  const schema = scenarioJsonSchema() as unknown as {
     readonly required: readonly string[];
     readonly properties: {
       readonly seed: object;

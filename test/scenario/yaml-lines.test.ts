@@ -1,6 +1,6 @@
 import test from 'ava';
+import { parseScenario } from '../../src/runner/open/parse/scenario-file.ts';
 import { ScenarioError } from '../../src/scenario/scenario-error.ts';
-import { parseScenario } from '../../src/tester/scenario/read.ts';
 
 const request = (at: number) => `  - { at: ${at}, operation: { create: "k${at}", value: 'v' } }`;
 const START = [

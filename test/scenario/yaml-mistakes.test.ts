@@ -1,23 +1,10 @@
 import test from 'ava';
 import * as fc from 'fast-check';
+import { parseScenario } from '../../src/runner/open/parse/scenario-file.ts';
 import { ScenarioError } from '../../src/scenario/scenario-error.ts';
-import { parseScenario } from '../../src/tester/scenario/read.ts';
 import { assertRefused, BASE, fault, type Row } from './bad-file.ts';
 
 const SHARES = 'a share from 0 to 1, exact: 1%, 0.1%, 1/3 or 0.25';
-
-const SERVICES: readonly Row[] = [
-  [
-    'a server that is not simulated',
-    'title: a\nservices:\n  db: { use: oracle }\n',
-    '3:14: use cannot be “oracle”; allowed: postgres, mysql, mongodb or redis, as installed; http or smtp, as a stand-in; any other server has a command, such as memcached -p 11211',
-  ],
-  [
-    'a server with a file',
-    'title: a\nservices:\n  db: { use: redis, file: db.js }\n',
-    '3:21: unknown name file; allowed: use, password, args, hosts, after, port, aliases, start',
-  ],
-];
 
 const FORM: readonly Row[] = [
   ['nothing', '', '1:1: the file is empty; allowed: one YAML 1.2 or JSON document'],
@@ -216,7 +203,7 @@ const VALUES: readonly Row[] = [
   ],
 ];
 
-for (const [title, text, message] of [...SERVICES, ...FORM, ...NAMES, ...VALUES]) {
+for (const [title, text, message] of [...FORM, ...NAMES, ...VALUES]) {
   test(`a file with ${title} is refused where it is wrong`, (t) => assertRefused(t, text, message));
 }
 

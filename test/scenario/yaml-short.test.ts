@@ -1,7 +1,7 @@
 import test from 'ava';
 import { formatScenario, withoutDefaults } from '../../src/runner/open/parse/format-scenario.ts';
+import { parseScenario } from '../../src/runner/open/parse/scenario-file.ts';
 import { buildScenario } from '../../src/scenario/build.ts';
-import { parseScenario } from '../../src/tester/scenario/read.ts';
 
 const SHORT = `title: Short
 cluster: { nodes: 3 }
@@ -17,11 +17,11 @@ test('a written scenario is shortened to what its author would say, and means th
   const scenario = buildScenario(parseScenario(SHORT, 'short.yaml'), 1);
   const written = formatScenario(scenario);
   t.regex(written, /retries/);
-  const short = withoutDefaults(written);
+  const short = withoutDefaults(written, undefined);
   t.is(short, SHORT);
   t.deepEqual(buildScenario(parseScenario(short, 'short.yaml'), 1), scenario);
 });
 
 test('a text that is no scenario is left as it is', (t) => {
-  t.is(withoutDefaults('title: Odd\nclustr: 3'), 'title: Odd\nclustr: 3');
+  t.is(withoutDefaults('title: Odd\nclustr: 3', undefined), 'title: Odd\nclustr: 3');
 });

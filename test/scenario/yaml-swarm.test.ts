@@ -1,7 +1,7 @@
 import test from 'ava';
+import { parseScenario } from '../../src/runner/open/parse/scenario-file.ts';
 import { buildScenario } from '../../src/scenario/build.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
-import { parseScenario } from '../../src/tester/scenario/read.ts';
 import { assertSame } from './assert-same.ts';
 
 const SEEDS = Array.from({ length: 100 }, (_, seed) => seed);

@@ -1,8 +1,8 @@
+import { readScenarioFile } from '../../../src/runner/open/parse/scenario-file.ts';
 import { simulate } from '../../../src/runner/run/simulate.ts';
 import type { TraceEvent } from '../../../src/sim/trace/event.ts';
 import { measureMessage } from '../../../src/store/format/message-size.ts';
 import type { DetectorName } from '../../../src/store/node/settings.ts';
-import { readScenarioFile } from '../../../src/tester/scenario/read.ts';
 
 /** Nobody is measured before, so that all have joined. */
 const SETTLED = 12_000;

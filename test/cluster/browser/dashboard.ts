@@ -1,6 +1,6 @@
 /** What the tests of a cluster's page share. */
 import type { Page } from 'playwright-core';
-import { until } from '../server/running.ts';
+import { until } from '../../until.ts';
 
 export const SIZE = 6;
 /** Far above what anything takes on a machine with much else to do. */

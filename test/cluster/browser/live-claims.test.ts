@@ -5,8 +5,9 @@ import test from 'ava';
 import type { Page } from 'playwright-core';
 import { browserPath } from '../../browser/chromium.ts';
 import { inBrowser, openAt } from '../../browser/page.ts';
+import { until } from '../../until.ts';
 import { send } from '../server/clients.ts';
-import { TestCluster, until } from '../server/running.ts';
+import { TestCluster } from '../server/running.ts';
 import { cards, green, put } from './dashboard.ts';
 
 const KEYS = Array.from({ length: 300 }, (_, index) => `k${String(index).padStart(3, '0')}`);

@@ -2,8 +2,10 @@
 import test from 'ava';
 import { browserPath } from '../../browser/chromium.ts';
 import { inBrowser, openAt } from '../../browser/page.ts';
+import { freePorts } from '../../free-ports.ts';
+import { until } from '../../until.ts';
 import { send } from '../server/clients.ts';
-import { freePorts, Running, TestCluster, until } from '../server/running.ts';
+import { Running, TestCluster } from '../server/running.ts';
 import { cards, green, PATIENCE, put, SIZE } from './dashboard.ts';
 
 let cluster: TestCluster;

@@ -2,7 +2,7 @@ import test from 'ava';
 import { choosePaint } from '../../../src/cli/paint.ts';
 import { TortureProgress } from '../../../src/cluster/cli/torture/progress.ts';
 import { runTestcase } from '../../../src/runner/open/run-testcase.ts';
-import { prepareTestcase } from '../../../src/tester/load.ts';
+import { prepareTestcase } from '../../runner/open/loader.ts';
 
 const TEXT =
   'title: a\ncluster: { nodes: 3 }\nworkload: { clients: 2, keys: 20, operations: 20 }\nend: 1000\n';

@@ -5,9 +5,10 @@ import { mock } from 'node:test';
 import test, { type ExecutionContext } from 'ava';
 import { Client } from '../../../src/cluster/client/client.ts';
 import { Connections } from '../../../src/cluster/client/connections.ts';
+import { freePorts } from '../../free-ports.ts';
+import { until } from '../../until.ts';
 import { listen as listenWith, send } from '../server/clients.ts';
 import { openLoneServer } from '../server/lone-server.ts';
-import { freePorts, until } from '../server/running.ts';
 
 function connect(t: ExecutionContext, address: string): Client {
   const client = new Client({ nodes: [address], timeoutMs: 30_000 });

@@ -3,9 +3,9 @@ import type { ExecutionContext } from 'ava';
 import test from 'ava';
 import type { CacheOptions } from '../../../src/cluster/client/cache.ts';
 import { Client } from '../../../src/cluster/client/client.ts';
+import { until } from '../../until.ts';
 import { send } from '../server/clients.ts';
 import { openLoneServer } from '../server/lone-server.ts';
-import { until } from '../server/running.ts';
 
 const LONG_MS = 600_000;
 

@@ -5,8 +5,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import test, { type ExecutionContext } from 'ava';
 import { Client, type ClientOptions } from '../../../src/cluster/client/client.ts';
 import { temporaryFolder } from '../../cli/application.ts';
+import { freePorts } from '../../free-ports.ts';
+import { until } from '../../until.ts';
 import { openLoneServer, openReplicas } from '../server/lone-server.ts';
-import { freePorts, until } from '../server/running.ts';
 
 function connect(
   t: ExecutionContext,

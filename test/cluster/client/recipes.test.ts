@@ -6,8 +6,8 @@ import test from 'ava';
 import { Client } from '../../../src/cluster/client/client.ts';
 import { temporaryFolder } from '../../cli/application.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
+import { until } from '../../until.ts';
 import { openLoneServer } from '../server/lone-server.ts';
-import { until } from '../server/running.ts';
 
 interface Recipes {
   readonly count: (client: Client, key: string) => Promise<number>;

@@ -3,10 +3,11 @@ import test from 'ava';
 import { Client } from '../../../src/cluster/client/client.ts';
 import { UnreachableError } from '../../../src/cluster/client/errors.ts';
 import { LIMITS } from '../../../src/cluster/server/limits.ts';
+import { until } from '../../until.ts';
 import { measureWaiting } from '../../waiting-time.ts';
 import { listen } from '../server/clients.ts';
 import { openLoneServer } from '../server/lone-server.ts';
-import { failInTime, until } from '../server/running.ts';
+import { failInTime } from '../server/running.ts';
 
 /**
  * A node that sends this text to each watch and then nothing more. `begun` has the positions at which watches

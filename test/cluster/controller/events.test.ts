@@ -1,8 +1,9 @@
 import { once } from 'node:events';
 import { get } from 'node:http';
 import test from 'ava';
+import { until } from '../../until.ts';
 import { send } from '../server/clients.ts';
-import { TestCluster, until } from '../server/running.ts';
+import { TestCluster } from '../server/running.ts';
 
 /** Far longer than anything takes, even on a busy machine. */
 const LONG_MS = 600_000;

@@ -1,8 +1,9 @@
 import test, { type ExecutionContext } from 'ava';
 import type { RingDescription } from '../../../src/cluster/server/rest/describe-ring.ts';
 import { IS_SOAK } from '../../soak.ts';
+import { until } from '../../until.ts';
 import { send } from '../server/clients.ts';
-import { Running, TestCluster, until } from '../server/running.ts';
+import { Running, TestCluster } from '../server/running.ts';
 
 const KEYS = Array.from({ length: 30 }, (_, nth) => `k${nth}`);
 const countUpTo = (last: number): number[] => Array.from({ length: last }, (_, index) => index + 1);

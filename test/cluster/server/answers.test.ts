@@ -6,8 +6,8 @@ import { readConfiguration } from '../../../src/cluster/server/configuration.ts'
 import { loadStoreService } from '../../../src/cluster/server/grpc/store.ts';
 import { Problem } from '../../../src/cluster/server/rest/problem.ts';
 import { createCoreSettings } from '../../../src/cluster/server/settings.ts';
+import { until } from '../../until.ts';
 import { openLoneServer } from './lone-server.ts';
-import { until } from './running.ts';
 
 const VALUE = { value: 1 };
 const once = (repeated: boolean) => ({

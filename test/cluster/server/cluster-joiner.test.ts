@@ -10,7 +10,7 @@ import { toStorageError } from '../../../src/cluster/server/storage/storage-erro
 import { Tokens } from '../../../src/cluster/server/tokens.ts';
 import { DurableState } from '../../../src/store/node/durability/durable-state.ts';
 import type { GatedNode } from '../../../src/store/node/identity/gated-node.ts';
-import { until } from './running.ts';
+import { until } from '../../until.ts';
 
 const PEER = {
   format: MESSAGE_FORMAT,

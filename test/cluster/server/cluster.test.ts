@@ -2,9 +2,10 @@ import test from 'ava';
 import { Client } from '../../../src/cluster/client/client.ts';
 import type { Change } from '../../../src/cluster/client/events.ts';
 import { IS_SOAK } from '../../soak.ts';
+import { until } from '../../until.ts';
 import { Load, send } from './clients.ts';
 import { sendInvalidFrames } from './invalid-peer.ts';
-import { Running, TestCluster, until } from './running.ts';
+import { Running, TestCluster } from './running.ts';
 
 const SIZE = 4;
 /** Far longer than anything takes, even on a busy machine. */

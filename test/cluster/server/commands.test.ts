@@ -4,8 +4,9 @@ import { promisify } from 'node:util';
 import test from 'ava';
 import { parseValueArgument } from '../../../src/cluster/cli/client/request.ts';
 import { application } from '../../cli/application.ts';
+import { until } from '../../until.ts';
 import { send } from './clients.ts';
-import { Running, TestCluster, until } from './running.ts';
+import { Running, TestCluster } from './running.ts';
 
 let cluster: TestCluster;
 

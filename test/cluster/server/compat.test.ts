@@ -1,6 +1,7 @@
 import test from 'ava';
+import { until } from '../../until.ts';
 import { send } from './clients.ts';
-import { TestCluster, until } from './running.ts';
+import { TestCluster } from './running.ts';
 
 const SIZE = 3;
 const CAPACITY = 8;

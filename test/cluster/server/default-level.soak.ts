@@ -5,8 +5,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import test, { type ExecutionContext } from 'ava';
 import { temporaryFolder } from '../../cli/application.ts';
 import { follow } from '../../cli/follow.ts';
+import { freePorts } from '../../free-ports.ts';
+import { until } from '../../until.ts';
 import { send } from './clients.ts';
-import { freePorts, Running, until } from './running.ts';
+import { Running } from './running.ts';
 
 /** Operations that get a definite response. */
 const OPERATION_COUNT = 20_000;

@@ -9,10 +9,12 @@ import { createCoreSettings } from '../../../src/cluster/server/settings.ts';
 import { Founding } from '../../../src/store/node/cluster/founding.ts';
 import { temporaryFolder } from '../../cli/application.ts';
 import { follow } from '../../cli/follow.ts';
+import { freePorts } from '../../free-ports.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
+import { until } from '../../until.ts';
 import { send } from './clients.ts';
 import { createRecordingLog, openLoneServer, openReplicas } from './lone-server.ts';
-import { freePorts, Running, until } from './running.ts';
+import { Running } from './running.ts';
 import { StoreClient } from './store-client.ts';
 
 test('serve has a data folder unless it is told to use memory', (t) => {

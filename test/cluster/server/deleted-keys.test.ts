@@ -3,8 +3,10 @@ import { join } from 'node:path';
 import test from 'ava';
 import { BUNDLE } from '../../bench/live/contestants.ts';
 import { temporaryFolder } from '../../cli/application.ts';
+import { freePorts } from '../../free-ports.ts';
+import { until } from '../../until.ts';
 import { send } from './clients.ts';
-import { freePorts, Running, until } from './running.ts';
+import { Running } from './running.ts';
 
 const [BATCH_COUNT, BATCH_KEYS] = process.env['SOAK'] === undefined ? [2, 1_000] : [100, 10_000];
 const CLIENT_COUNT = 50;

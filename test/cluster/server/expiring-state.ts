@@ -1,5 +1,5 @@
 import type { ExecutionContext } from 'ava';
-import { until } from './running.ts';
+import { until } from '../../until.ts';
 import { type ShippedCluster, THREE } from './shipped-cluster.ts';
 
 export const HOUR_MS = 3_600_000;

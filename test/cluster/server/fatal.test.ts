@@ -3,9 +3,11 @@ import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import test from 'ava';
 import { temporaryFolder } from '../../cli/application.ts';
+import { freePorts } from '../../free-ports.ts';
+import { until } from '../../until.ts';
 import { send } from './clients.ts';
 import { openLoneServer } from './lone-server.ts';
-import { freePorts, Running, until } from './running.ts';
+import { Running } from './running.ts';
 
 /**
  * After SIGWINCH the node has 5 s to end, of which a supervisor waits 2 s. Both are timers of the node, so they keep

@@ -1,7 +1,7 @@
 import test from 'ava';
 import { Client } from '../../../src/cluster/client/client.ts';
+import { until } from '../../until.ts';
 import { openManualCluster } from './manual-cluster.ts';
-import { until } from './running.ts';
 
 test('a new cluster accepts writes once it has the expected number of nodes, so that none is on one disk only', async (t) => {
   const { address, serve, get, sendTo, waitForOwners } = await openManualCluster(t);

@@ -5,9 +5,9 @@ import * as fc from 'fast-check';
 import { computeEtag } from '../../../src/cluster/server/rest/etag.ts';
 import { RESERVE_SHARE } from '../../../src/store/node/memory-policy.ts';
 import { IS_SOAK } from '../../soak.ts';
+import { until } from '../../until.ts';
 import { send } from './clients.ts';
 import { openReplicas } from './lone-server.ts';
-import { until } from './running.ts';
 
 const LIMIT_BYTES = 1024 * 1024;
 /** What the manual allows beyond the reserve: 100 KB for the latest deletions, and the requests in progress. */

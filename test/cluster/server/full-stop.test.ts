@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import test, { type ExecutionContext } from 'ava';
 import { IS_SOAK } from '../../soak.ts';
-import { until } from './running.ts';
+import { until } from '../../until.ts';
 import { openShippedCluster, type ShippedCluster, THREE } from './shipped-cluster.ts';
 
 const FATES = ['disk', 'empty', 'never'] as const;

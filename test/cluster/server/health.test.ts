@@ -1,8 +1,9 @@
 import test from 'ava';
 import { temporaryFolder } from '../../cli/application.ts';
 import { follow } from '../../cli/follow.ts';
+import { freePorts } from '../../free-ports.ts';
 import { writeCertificate } from './certificate.ts';
-import { freePorts, Running } from './running.ts';
+import { Running } from './running.ts';
 
 test('health checks the node that its settings describe, with TLS and without', async (t) => {
   const folder = temporaryFolder(t);

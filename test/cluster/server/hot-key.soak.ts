@@ -2,8 +2,9 @@
 import { join } from 'node:path';
 import test, { type ExecutionContext } from 'ava';
 import { temporaryFolder } from '../../cli/application.ts';
+import { freePorts } from '../../free-ports.ts';
 import { send } from './clients.ts';
-import { freePorts, Running } from './running.ts';
+import { Running } from './running.ts';
 
 const OPERATION_COUNT = 10_000;
 const CLIENT_COUNT = 50;

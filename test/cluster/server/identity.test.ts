@@ -1,8 +1,9 @@
 import { cpSync, rmSync } from 'node:fs';
 import type { ExecutionContext } from 'ava';
 import test from 'ava';
+import { until } from '../../until.ts';
 import { openManualCluster } from './manual-cluster.ts';
-import { type Running, until } from './running.ts';
+import type { Running } from './running.ts';
 
 /** Three nodes that own a ring. `start` passes the right `--join`. */
 async function openRing(t: ExecutionContext) {

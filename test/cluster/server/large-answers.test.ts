@@ -1,8 +1,9 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import test, { type ExecutionContext } from 'ava';
+import { freePorts } from '../../free-ports.ts';
 import { send } from './clients.ts';
-import { freePorts, Running } from './running.ts';
+import { Running } from './running.ts';
 import { StoreClient } from './store-client.ts';
 
 /** Almost a megabyte of JSON, and twenty megabytes once it is parsed. */

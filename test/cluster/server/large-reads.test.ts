@@ -1,9 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import test, { type ExecutionContext } from 'ava';
 import { Client } from '../../../src/cluster/client/client.ts';
+import { freePorts } from '../../free-ports.ts';
 import { IS_SOAK } from '../../soak.ts';
+import { until } from '../../until.ts';
 import { send } from './clients.ts';
-import { freePorts, Running, until } from './running.ts';
+import { Running } from './running.ts';
 import { StoreClient } from './store-client.ts';
 
 const [NODES, CLIENTS, LOAD_MS] = IS_SOAK ? [5, 20, 60_000] : [1, 5, 0];

@@ -5,10 +5,12 @@ import type { ExecutionContext } from 'ava';
 import test from 'ava';
 import { Client } from '../../../src/cluster/client/client.ts';
 import { temporaryFolder } from '../../cli/application.ts';
+import { freePorts } from '../../free-ports.ts';
+import { until } from '../../until.ts';
 import { writeCertificate } from './certificate.ts';
 import { listen, send } from './clients.ts';
 import { openLoneServer } from './lone-server.ts';
-import { freePorts, Running, until } from './running.ts';
+import { Running } from './running.ts';
 import { StoreClient } from './store-client.ts';
 
 const BYTES = 24_000_000;

@@ -2,7 +2,7 @@ import type { ExecutionContext } from 'ava';
 import { readConfiguration } from '../../../src/cluster/server/configuration.ts';
 import type { Log } from '../../../src/cluster/server/log.ts';
 import { openServer, type RunningServer } from '../../../src/cluster/server/server.ts';
-import { until } from './running.ts';
+import { until } from '../../until.ts';
 
 const silent = { debug: () => {}, info: () => {}, warn: () => {}, error: () => {} };
 

@@ -2,9 +2,11 @@ import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import { application, temporaryFolder } from '../../cli/application.ts';
+import { freePorts } from '../../free-ports.ts';
+import { until } from '../../until.ts';
 import { writeCertificate } from './certificate.ts';
 import { createSecureAgent, send } from './clients.ts';
-import { freePorts, Running, until } from './running.ts';
+import { Running } from './running.ts';
 
 /** Up to four nodes without a controller, which a test starts one by one. Each has a port and a data folder, by its index. */
 export async function openManualCluster(

@@ -3,9 +3,11 @@ import test from 'ava';
 import { key, nodeId, requestId } from '../../../src/base/model/ids.ts';
 import { RESERVED_PREFIX } from '../../../src/base/model/reserved-keys.ts';
 import { temporaryFolder } from '../../cli/application.ts';
+import { freePorts } from '../../free-ports.ts';
+import { until } from '../../until.ts';
 import { send } from './clients.ts';
 import { openLoneServer } from './lone-server.ts';
-import { freePorts, Running, TestCluster, until } from './running.ts';
+import { Running, TestCluster } from './running.ts';
 
 const VALUE = JSON.stringify({ value: 'x'.repeat(100_000) });
 

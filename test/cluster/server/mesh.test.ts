@@ -12,8 +12,8 @@ import { createLogger } from '../../../src/cluster/server/log.ts';
 import { Tokens } from '../../../src/cluster/server/tokens.ts';
 import { messageField } from '../../../src/store/format/message.ts';
 import type { Message } from '../../../src/store/node/message.ts';
+import { until } from '../../until.ts';
 import { openPeer } from './open-peer.ts';
-import { until } from './running.ts';
 
 /** The stream of a peer, which records the frames that are sent to it. */
 class RecordingCall extends EventEmitter {

@@ -4,9 +4,9 @@ import { Client, credentials, status } from '@grpc/grpc-js';
 import test from 'ava';
 import { must } from '../../../src/base/lib/assert.ts';
 import { loadStoreService } from '../../../src/cluster/server/grpc/store.ts';
+import { until } from '../../until.ts';
 import { send } from './clients.ts';
 import { openLoneServer, openReplicas } from './lone-server.ts';
-import { until } from './running.ts';
 import { StoreClient } from './store-client.ts';
 
 test.serial('gRPC calls and the work of the cache count in the metrics', async (t) => {

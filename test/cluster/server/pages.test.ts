@@ -3,7 +3,7 @@ import { temporaryFolder } from '../../cli/application.ts';
 import { followPage, needsPorts } from '../../docs/follow-page.ts';
 import { pages, readPage } from '../../docs/pages.ts';
 import { Reader } from '../../docs/reader.ts';
-import { freePorts } from './running.ts';
+import { freePorts } from '../../free-ports.ts';
 
 for (const path of pages.filter((page) => needsPorts(readPage(page)))) {
   test.serial(`the commands in ${path} work with a real cluster as shown`, async (t) => {

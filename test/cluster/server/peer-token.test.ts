@@ -17,11 +17,12 @@ import { HttpClient } from '../../../src/cluster/server/http-client.ts';
 import { TlsFiles } from '../../../src/cluster/server/tls.ts';
 import { answerKnock, Knock } from '../../../src/cluster/server/token-proof.ts';
 import { temporaryFolder } from '../../cli/application.ts';
+import { freePorts } from '../../free-ports.ts';
+import { until } from '../../until.ts';
 import { writeCertificate } from './certificate.ts';
 import { listen, send } from './clients.ts';
 import { createRecordingLog, openLoneServer } from './lone-server.ts';
 import { openPeer } from './open-peer.ts';
-import { freePorts, until } from './running.ts';
 
 const TOKENS = {
   right: 'right-token',

@@ -6,11 +6,13 @@ import test from 'ava';
 import { parse } from 'yaml';
 import { Client } from '../../../src/cluster/client/client.ts';
 import { temporaryFolder } from '../../cli/application.ts';
+import { freePorts } from '../../free-ports.ts';
 import { needs } from '../../needs.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
+import { until } from '../../until.ts';
 import { writeCertificate } from './certificate.ts';
 import { send } from './clients.ts';
-import { freePorts, Running, until } from './running.ts';
+import { Running } from './running.ts';
 
 const withPrometheus = needs('prometheus', 'promtool').test;
 

@@ -3,9 +3,9 @@ import { must } from '../../../src/base/lib/assert.ts';
 import { key } from '../../../src/base/model/ids.ts';
 import { Client } from '../../../src/cluster/client/client.ts';
 import { TIMERS } from '../../../src/store/node/timer.ts';
+import { until } from '../../until.ts';
 import { send } from './clients.ts';
 import { openLoneServer } from './lone-server.ts';
-import { until } from './running.ts';
 import { StoreClient } from './store-client.ts';
 
 function openClient(t: ExecutionContext, nodes: readonly string[]): Client {

@@ -5,9 +5,10 @@ import test, { type ExecutionContext } from 'ava';
 import { Client } from '../../../src/cluster/client/client.ts';
 import type { RingDescription } from '../../../src/cluster/server/rest/describe-ring.ts';
 import { IS_SOAK } from '../../soak.ts';
+import { until } from '../../until.ts';
 import { send } from './clients.ts';
 import { openManualCluster } from './manual-cluster.ts';
-import { Running, until } from './running.ts';
+import { Running } from './running.ts';
 
 const THREE = [0, 1, 2];
 

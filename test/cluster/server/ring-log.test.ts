@@ -1,8 +1,8 @@
 import test from 'ava';
 import { temporaryFolder } from '../../cli/application.ts';
 import { follow } from '../../cli/follow.ts';
+import { until } from '../../until.ts';
 import { createRecordingLog, openLoneServer } from './lone-server.ts';
-import { until } from './running.ts';
 
 test('a node logs at level info when another joins the ring and when it leaves', async (t) => {
   const log = createRecordingLog();

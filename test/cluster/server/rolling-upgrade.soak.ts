@@ -3,8 +3,8 @@ import test, { type ExecutionContext } from 'ava';
 import { STORAGES } from '../../../src/cluster/server/storage/engine.ts';
 import { application } from '../../cli/application.ts';
 import { buildReleased, RELEASED_VERSION } from '../../cli/build-released.ts';
+import { until } from '../../until.ts';
 import { HOUR_MS, writeExpiringState } from './expiring-state.ts';
-import { until } from './running.ts';
 import { openShippedCluster, type ShippedCluster, THREE } from './shipped-cluster.ts';
 
 const QUERIES = ['level=quorum', 'level=linearizable', 'level=cas', `ttl_ms=${HOUR_MS}`];

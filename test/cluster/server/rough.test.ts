@@ -4,10 +4,12 @@ import { connect, type Socket } from 'node:net';
 import { join } from 'node:path';
 import test from 'ava';
 import { application, temporaryFolder } from '../../cli/application.ts';
+import { freePorts } from '../../free-ports.ts';
 import { needs, succeeds } from '../../needs.ts';
+import { until } from '../../until.ts';
 import { send } from './clients.ts';
 import { openLoneServer } from './lone-server.ts';
-import { freePorts, Running, until } from './running.ts';
+import { Running } from './running.ts';
 
 const PROBLEM = /content-type: application\/problem\+json\r\n/;
 

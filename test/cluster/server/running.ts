@@ -1,28 +1,13 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { randomInt } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
-import { connect, createServer } from 'node:net';
+import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { must } from '../../../src/base/lib/assert.ts';
 import { application } from '../../cli/application.ts';
+import { freePorts } from '../../free-ports.ts';
+import { TIMEOUT_MS, until } from '../../until.ts';
 import { send } from './clients.ts';
-
-/** Far longer than any reply takes, even on a busy machine. */
-const TIMEOUT_MS = 180_000;
-
-/** Polls until `check` returns something. @throws after a timeout */
-export async function until<T>(what: string, check: () => Promise<T | undefined>): Promise<T> {
-  const start = performance.now();
-  for (;;) {
-    const found = await check();
-    if (found !== undefined) return found;
-    const waitedMs = performance.now() - start;
-    if (waitedMs > TIMEOUT_MS) throw new Error(`waited in vain for ${what}`);
-    // Each check costs CPU time in two processes, so a long wait checks less often.
-    await new Promise((resolve) => setTimeout(resolve, Math.min(100, 25 + waitedMs / 20)));
-  }
-}
 
 /**
  * Makes a call that retries until its timeout, and then fails. On a busy machine no attempt may end in that time, so
@@ -42,23 +27,6 @@ export async function failInTime(
   }
 }
 
-/**
- * Below the ports that the system assigns, since a connection of another test could take one of those at any
- * time.
- */
-const FIRST_PORT = 10_000;
-const LAST_PORT = 30_000;
-
-/** The first of this many consecutive free ports. */
-export async function freePorts(count: number): Promise<number> {
-  return until('free ports', async () => {
-    const first = randomInt(FIRST_PORT, LAST_PORT - count);
-    const held = await Promise.all(Array.from({ length: count }, (_, index) => holdPort(first + index)));
-    await Promise.all(held.map((release) => release?.()));
-    return held.every((release) => release !== undefined) ? first : undefined;
-  });
-}
-
 /** A process that another test has just forked holds a closed listener until it executes its program. */
 export function untilPortIsClosed(port: number): Promise<true> {
   const probe = (): Promise<true | undefined> =>
@@ -67,15 +35,6 @@ export function untilPortIsClosed(port: number): Promise<true> {
       socket.once('error', () => resolve(true));
     });
   return until('a closed port', probe);
-}
-
-/** @returns a function that releases the port; undefined if it is in use */
-function holdPort(port: number): Promise<(() => Promise<void>) | undefined> {
-  return new Promise((resolve) => {
-    const server = createServer();
-    server.once('error', () => resolve(undefined));
-    server.listen(port, '127.0.0.1', () => resolve(() => new Promise((done) => server.close(() => done()))));
-  });
 }
 
 /** A process of the Application, until it is stopped. */

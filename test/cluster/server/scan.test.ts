@@ -2,9 +2,10 @@ import test from 'ava';
 import * as v from 'valibot';
 import { SCAN_TYPE } from '../../../src/cluster/server/scan-addresses.ts';
 import { temporaryFolder } from '../../cli/application.ts';
+import { freePorts } from '../../free-ports.ts';
+import { until } from '../../until.ts';
 import { listen } from './clients.ts';
 import { openLoneServer } from './lone-server.ts';
-import { freePorts, until } from './running.ts';
 
 const expand = (text: string) => {
   const parsed = v.safeParse(SCAN_TYPE.schema, text);

@@ -5,9 +5,11 @@ import test from 'ava';
 import { Client } from '../../../src/cluster/client/client.ts';
 import { temporaryFolder } from '../../cli/application.ts';
 import { follow } from '../../cli/follow.ts';
+import { freePorts } from '../../free-ports.ts';
+import { until } from '../../until.ts';
 import { writeCertificate } from './certificate.ts';
 import { send, toRefusal } from './clients.ts';
-import { freePorts, Running, until } from './running.ts';
+import { Running } from './running.ts';
 import { StoreClient } from './store-client.ts';
 
 test('nodes with TLS authenticate each other by certificate, find each other by a scan, and serve readers', async (t) => {

@@ -7,9 +7,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import test from 'ava';
 import { temporaryFolder } from '../../cli/application.ts';
 import { follow } from '../../cli/follow.ts';
+import { freePorts } from '../../free-ports.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
+import { until } from '../../until.ts';
 import { send } from './clients.ts';
-import { freePorts, Running, until } from './running.ts';
+import { Running } from './running.ts';
 
 test('invalid settings and folders are refused with what to do', async (t) => {
   const folder = temporaryFolder(t);

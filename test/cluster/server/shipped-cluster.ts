@@ -4,8 +4,9 @@ import type { ExecutionContext } from 'ava';
 import { Client } from '../../../src/cluster/client/client.ts';
 import { application, temporaryFolder } from '../../cli/application.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
+import { until } from '../../until.ts';
 import { openManualCluster } from './manual-cluster.ts';
-import { Running, until } from './running.ts';
+import { Running } from './running.ts';
 
 export const THREE: readonly number[] = [0, 1, 2];
 

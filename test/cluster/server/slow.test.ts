@@ -1,8 +1,8 @@
 import { connect } from 'node:net';
 import test from 'ava';
+import { until } from '../../until.ts';
 import { send } from './clients.ts';
 import { openLoneServer } from './lone-server.ts';
-import { until } from './running.ts';
 
 test.serial(
   'a watching client that reads slowly misses versions, but gets the newest one in the end',

@@ -3,8 +3,10 @@ import { join } from 'node:path';
 import test from 'ava';
 import { application, temporaryFolder } from '../../cli/application.ts';
 import { buildReleased, RELEASED_VERSION } from '../../cli/build-released.ts';
+import { freePorts } from '../../free-ports.ts';
+import { until } from '../../until.ts';
 import { send } from './clients.ts';
-import { freePorts, Running, until } from './running.ts';
+import { Running } from './running.ts';
 
 const CLIENT_COUNT = 64;
 

@@ -1,6 +1,7 @@
 import test from 'ava';
+import { freePorts } from '../../free-ports.ts';
 import { listen } from './clients.ts';
-import { freePorts, Running } from './running.ts';
+import { Running } from './running.ts';
 
 const JSON_TYPE = { 'content-type': 'application/json' };
 

@@ -7,9 +7,11 @@ import { RefusedError } from '../../../src/cluster/client/errors.ts';
 import { TlsFiles } from '../../../src/cluster/server/tls.ts';
 import { temporaryFolder } from '../../cli/application.ts';
 import { follow } from '../../cli/follow.ts';
+import { freePorts } from '../../free-ports.ts';
+import { until } from '../../until.ts';
 import { type CertificateFiles, type CertificateOptions, writeCertificate } from './certificate.ts';
 import { createRecordingLog, openLoneServer } from './lone-server.ts';
-import { failInTime, freePorts, Running, until } from './running.ts';
+import { failInTime, Running } from './running.ts';
 
 const DAY_MS = 24 * 3_600_000;
 const NOW = Math.floor(Date.now() / 1_000) * 1_000;

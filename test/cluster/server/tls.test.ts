@@ -10,9 +10,9 @@ import { Client } from '../../../src/cluster/client/client.ts';
 import { splitAddress } from '../../../src/cluster/server/address.ts';
 import { Pipe, SECRET_BYTES } from '../../../src/cluster/server/grpc/pipe.ts';
 import { temporaryFolder } from '../../cli/application.ts';
+import { until } from '../../until.ts';
 import { type CertificateOptions, writeCertificate } from './certificate.ts';
 import { openLoneServer } from './lone-server.ts';
-import { until } from './running.ts';
 
 const DAY_MS = 24 * 3_600_000;
 

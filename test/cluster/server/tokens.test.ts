@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import test from 'ava';
 import { Tokens } from '../../../src/cluster/server/tokens.ts';
 import { temporaryFolder } from '../../cli/application.ts';
+import { until } from '../../until.ts';
 import { send } from './clients.ts';
 import { createRecordingLog, openLoneServer } from './lone-server.ts';
 import { openManualCluster } from './manual-cluster.ts';
-import { until } from './running.ts';
 import { StoreClient } from './store-client.ts';
 
 test('the token of a running cluster is changed in its file, and nodes with either token serve together', async (t) => {

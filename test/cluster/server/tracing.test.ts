@@ -8,9 +8,11 @@ import { Client } from '../../../src/cluster/client/client.ts';
 import { tracesUrl } from '../../../src/cluster/server/tracing/open-telemetry.ts';
 import { listRequestReferences } from '../../../src/cluster/server/tracing/tracing.ts';
 import type { Message } from '../../../src/store/node/message.ts';
+import { freePorts } from '../../free-ports.ts';
+import { until } from '../../until.ts';
 import { listen, send } from './clients.ts';
 import { createRecordingLog, openLoneServer, openReplicas } from './lone-server.ts';
-import { freePorts, Running, until } from './running.ts';
+import { Running } from './running.ts';
 import { StoreClient } from './store-client.ts';
 
 /** Attributes in the JSON form of OTLP. */

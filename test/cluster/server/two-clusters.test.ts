@@ -1,6 +1,6 @@
 import test from 'ava';
+import { until } from '../../until.ts';
 import { openManualCluster } from './manual-cluster.ts';
-import { until } from './running.ts';
 
 test('the first node of a cluster joins it again after it has lost its disk', async (t) => {
   const { address, serve, get, put, waitForOwners, wipe } = await openManualCluster(t);

@@ -3,9 +3,10 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import test from 'ava';
 import { temporaryFolder } from '../../cli/application.ts';
+import { until } from '../../until.ts';
 import { send } from './clients.ts';
 import { createRecordingLog, openLoneServer } from './lone-server.ts';
-import { Running, until } from './running.ts';
+import { Running } from './running.ts';
 
 test.serial('peers ignore https_proxy and http_proxy, and name a grpc_proxy that fails', async (t) => {
   const proxy = createServer().listen(0, '127.0.0.1');

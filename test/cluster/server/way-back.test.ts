@@ -1,7 +1,7 @@
 import test from 'ava';
+import { until } from '../../until.ts';
 import { send } from './clients.ts';
 import { openManualCluster } from './manual-cluster.ts';
-import { until } from './running.ts';
 
 test('two restarted survivors of four owners name the lost ones, and serve once one of them is told to force those out', async (t) => {
   const { address, serve, get, put, waitForOwners } = await openManualCluster(t, {

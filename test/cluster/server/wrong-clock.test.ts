@@ -1,8 +1,9 @@
 import { readFileSync, rmSync } from 'node:fs';
 import test from 'ava';
+import { until } from '../../until.ts';
 import { send } from './clients.ts';
 import { openManualCluster } from './manual-cluster.ts';
-import { Running, until } from './running.ts';
+import { Running } from './running.ts';
 
 const HOUR_MS = 3_600_000;
 

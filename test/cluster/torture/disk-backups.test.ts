@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'ava';
 import { DiskBackups, planBackupTicks } from '../../../src/cluster/torture/disk-backups.ts';
-import { readScenarioFile } from '../../../src/tester/scenario/read.ts';
+import { readScenarioFile } from '../../../src/runner/open/parse/scenario-file.ts';
 
 test('disks are copied when a restart needs it: by the age of the copy before the host stopped, or before now', (t) => {
   const { acts } = readScenarioFile(

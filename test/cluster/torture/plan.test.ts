@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import test from 'ava';
 import { planTorture } from '../../../src/cluster/torture/plan.ts';
 import { TortureError } from '../../../src/cluster/torture/torture-error.ts';
+import { readScenarioFile } from '../../../src/runner/open/parse/scenario-file.ts';
 import { judgeRun } from '../../../src/runner/run/judge-run.ts';
-import { readScenarioFile } from '../../../src/tester/scenario/read.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 
 const FILE = 'testcases/quorum/an-acknowledged-write-survives-one-crash.yaml';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { must } from '../../../src/base/lib/assert.ts';
-import { readScenarioFile } from '../../../src/tester/scenario/read.ts';
+import { readScenarioFile } from '../../../src/runner/open/parse/scenario-file.ts';
 import { filesUnder, repositoryRoot } from '../../tidy/repository.ts';
 import type { Hunt } from './hunt-plan.ts';
 

@@ -1,7 +1,7 @@
 import test from 'ava';
 import { recordRun } from '../../../src/runner/explain/recording.ts';
 import { describeFault } from '../../../src/runner/explain/steps/describe-fault.ts';
-import { readScenarioFile } from '../../../src/tester/scenario/read.ts';
+import { readScenarioFile } from '../../../src/runner/open/parse/scenario-file.ts';
 
 const FAULT_COUNT = 300;
 

@@ -2,8 +2,8 @@ import test from 'ava';
 import { must } from '../../../src/base/lib/assert.ts';
 import { chooseRowToExplain, recordRun } from '../../../src/runner/explain/recording.ts';
 import { explainFailure, type Story } from '../../../src/runner/explain/story.ts';
+import { readScenarioFile } from '../../../src/runner/open/parse/scenario-file.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';
-import { readScenarioFile } from '../../../src/tester/scenario/read.ts';
 import { createScenario } from '../run/drills.ts';
 import { staleRead } from './counterexample.ts';
 

@@ -1,5 +1,5 @@
 import test from 'ava';
-import { prepareTestcase } from '../../../src/tester/load.ts';
+import { prepareTestcase } from './loader.ts';
 
 const CONF = { file: 'a.conf', text: 'MAX_NNB: 10\nCRUD_TEST: READ' };
 const conf = (set = {}) => prepareTestcase({ ...CONF, set }).build(1);

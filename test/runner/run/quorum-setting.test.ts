@@ -2,13 +2,13 @@ import test from 'ava';
 import { formatSettings } from '../../../src/runner/explain/format-settings.ts';
 import { recordRun } from '../../../src/runner/explain/recording.ts';
 import { toFileFields } from '../../../src/runner/open/parse/format-scenario.ts';
+import { parseScenario } from '../../../src/runner/open/parse/scenario-file.ts';
 import { judge } from '../../../src/runner/run/judge.ts';
 import { simulate } from '../../../src/runner/run/simulate.ts';
 import { buildScenario } from '../../../src/scenario/build.ts';
 import type { RareEvent } from '../../../src/sim/trace/event.ts';
 import { resolveSettings } from '../../../src/store/node/profiles.ts';
 import { listRemarks } from '../../../src/store/simulated/idle-settings.ts';
-import { parseScenario } from '../../../src/tester/scenario/read.ts';
 
 /** A put at n1 after the given hosts have crashed. */
 function build(settings: string, crashed = 'n3', nodes = 3) {

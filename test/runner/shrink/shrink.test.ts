@@ -2,12 +2,12 @@ import test from 'ava';
 import { must } from '../../../src/base/lib/assert.ts';
 import { findFailures } from '../../../src/runner/explain/identity/failures.ts';
 import { formatScenario } from '../../../src/runner/open/parse/format-scenario.ts';
+import { readScenarioFile } from '../../../src/runner/open/parse/scenario-file.ts';
 import { runAndJudge } from '../../../src/runner/run/judge-run.ts';
 import { groupActs } from '../../../src/runner/shrink/act-groups.ts';
 import { describeRegression, formatRegressionName } from '../../../src/runner/shrink/regression.ts';
 import { type ShrinkResult, shrink } from '../../../src/runner/shrink/shrink.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';
-import { readScenarioFile } from '../../../src/tester/scenario/read.ts';
 import { BAD_SEED, GOOD_SEED, storm, WANTED } from './storm.ts';
 
 const origin = { testcase: 'storms/storm', seed: BAD_SEED };

@@ -1,7 +1,7 @@
 import { must } from '../../../src/base/lib/assert.ts';
 import { findFailures } from '../../../src/runner/explain/identity/failures.ts';
+import { readScenarioFile } from '../../../src/runner/open/parse/scenario-file.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';
-import { readScenarioFile } from '../../../src/tester/scenario/read.ts';
 
 /** A scenario with many faults, few of which matter: the bug is that reads do not repair replicas. */
 const STORM = `

@@ -1,8 +1,8 @@
 import test from 'ava';
+import { readScenarioFile } from '../../../src/runner/open/parse/scenario-file.ts';
 import { TOPOLOGIES, WORKLOAD_NAMES } from '../../../src/scenario/maelstrom/call-workload.ts';
 import { findHost, getNodeName, listNodeNames } from '../../../src/scenario/maelstrom/node-names.ts';
 import { createTopology, withoutNode } from '../../../src/scenario/maelstrom/topology.ts';
-import { readScenarioFile } from '../../../src/tester/scenario/read.ts';
 
 const build = (maelstrom: object, seed = 1, nodes = 5) =>
   readScenarioFile(

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import test from 'ava';
 import { judgeRun } from '../../../src/runner/run/judge-run.ts';
-import { loadTestcase } from '../../../src/tester/load.ts';
+import { loadTestcase } from '../../runner/open/loader.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 
 const FILE = join(repositoryRoot, 'testcases/membership/one-lost-packet-in-ten-removes-nobody.yaml');

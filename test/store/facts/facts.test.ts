@@ -2,7 +2,7 @@ import test from 'ava';
 import { must } from '../../../src/base/lib/assert.ts';
 import { formatFacts, formatFactWarnings } from '../../../src/runner/run/format-facts.ts';
 import { simulate } from '../../../src/runner/run/simulate.ts';
-import { prepareTestcase } from '../../../src/tester/load.ts';
+import { prepareTestcase } from '../../runner/open/loader.ts';
 
 /** The key 0FsU9 is on nodes 5, 2 and 8. */
 function run(faults: string, settings = '') {

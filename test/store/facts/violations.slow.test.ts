@@ -9,7 +9,7 @@ import { Stabilizer } from '../../../src/store/node/core/stabilizer/stabilizer.t
 import { RecordStore } from '../../../src/store/node/replication/record-store.ts';
 import { RingView } from '../../../src/store/node/ring/ring-view.ts';
 import { StoreEffects } from '../../../src/store/simulated/store-effects.ts';
-import { loadTestcase } from '../../../src/tester/load.ts';
+import { loadTestcase } from '../../runner/open/loader.ts';
 import { IS_SOAK } from '../../soak.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 

@@ -5,6 +5,7 @@
 import test from 'ava';
 import { Dice, openStream } from '../../../src/base/lib/random.ts';
 import { isDefiniteAnswer } from '../../../src/check/trace/trace-index.ts';
+import { readScenarioFile } from '../../../src/runner/open/parse/scenario-file.ts';
 import { Judge } from '../../../src/runner/run/judge.ts';
 import { playSimulation } from '../../../src/runner/run/simulation.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';
@@ -12,7 +13,6 @@ import type { TraceEvent } from '../../../src/sim/trace/event.ts';
 import { Recorder } from '../../../src/sim/trace/recorder.ts';
 import { measureMessage } from '../../../src/store/format/message-size.ts';
 import { STORE_TRACE_FORMAT } from '../../../src/store/format/trace-format.ts';
-import { readScenarioFile } from '../../../src/tester/scenario/read.ts';
 import { IS_SOAK } from '../../soak.ts';
 
 const START = 6_000;

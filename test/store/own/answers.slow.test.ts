@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import test from 'ava';
 import { changeScenario } from '../../../src/runner/report/recording/change-scenario.ts';
 import { playScenario } from '../../../src/runner/report/recording/played-run.ts';
-import { loadTestcase } from '../../../src/tester/load.ts';
 import { temporaryFolder, testcases } from '../../cli/application.ts';
+import { loadTestcase } from '../../runner/open/loader.ts';
 import { JOIN, open, REFERENCE, writeNode } from './edited-node.ts';
 
 const BEGIN = 'const replicas = this.ring.getReplicas(operation.key);';

@@ -4,8 +4,8 @@ import type { ExecutionContext } from 'ava';
 import { locateTestcase } from '../../../src/runner/open/examples.ts';
 import { runTestcase } from '../../../src/runner/open/run-testcase.ts';
 import type { Variation } from '../../../src/runner/run/variation.ts';
-import { loadTestcase } from '../../../src/tester/load.ts';
 import { temporaryFolder, testcases } from '../../cli/application.ts';
+import { loadTestcase } from '../../runner/open/loader.ts';
 import { IS_SOAK } from '../../soak.ts';
 
 export const REFERENCE = join(testcases, 'reference-node/reference-node.ts');

@@ -2,11 +2,11 @@
 import test from 'ava';
 import * as fc from 'fast-check';
 import { catchError } from '../../../src/base/lib/attempt.ts';
+import { readScenarioFile } from '../../../src/runner/open/parse/scenario-file.ts';
 import { runAndJudge } from '../../../src/runner/run/judge-run.ts';
 import { ScenarioError } from '../../../src/scenario/scenario-error.ts';
 import { readYaml } from '../../../src/scenario/yaml/yaml-text.ts';
 import { resolveSettings } from '../../../src/store/node/profiles.ts';
-import { readScenarioFile } from '../../../src/tester/scenario/read.ts';
 import { IS_SOAK } from '../../soak.ts';
 
 const RUNS = IS_SOAK ? 1500 : 50;

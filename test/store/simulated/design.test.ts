@@ -1,4 +1,5 @@
 import test from 'ava';
+import { readScenarioFile } from '../../../src/runner/open/parse/scenario-file.ts';
 import { readClassic } from '../../../src/runner/open/parse/testcase.ts';
 import { prepareVariedTestcase } from '../../../src/runner/open/varied-testcase.ts';
 import { formatFacts } from '../../../src/runner/run/format-facts.ts';
@@ -7,7 +8,6 @@ import { simulate } from '../../../src/runner/run/simulate.ts';
 import { resolveSettings } from '../../../src/store/node/profiles.ts';
 import { formatUnstatedDesign, resolveDesign } from '../../../src/store/simulated/design.ts';
 import { DEPENDENCIES, listIdleSettings } from '../../../src/store/simulated/idle-settings.ts';
-import { readScenarioFile } from '../../../src/tester/scenario/read.ts';
 
 const build = (text, seed?) => readScenarioFile(`title: t\n${text}`, 't.yaml').build(seed);
 const buildConf = (changes) => readClassic('MAX_NNB: 10\nCRUD_TEST: READ\n', 't.conf', changes).build();

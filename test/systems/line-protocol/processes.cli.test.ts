@@ -10,10 +10,10 @@ import { closeSimulation, openSimulation } from '../../../src/runner/run/simulat
 import { createRecorder } from '../../../src/runner/run/trace.ts';
 import { Launcher } from '../../../src/systems/process/launcher.ts';
 import { ShortageError } from '../../../src/systems/sandbox/tracer-error.ts';
-import { loadTestcase } from '../../../src/tester/load.ts';
 import { testcases } from '../../cli/application.ts';
 import { follow } from '../../cli/follow.ts';
 import { needs } from '../../needs.ts';
+import { loadTestcase } from '../../runner/open/loader.ts';
 import { formatNode, SMALL_SCENARIO, SOLUTION, writeFolder } from './python-node.ts';
 
 const { test } = needs('python3', 'ps');

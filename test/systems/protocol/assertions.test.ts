@@ -1,6 +1,6 @@
 import test from 'ava';
 import { runAndJudge } from '../../../src/runner/run/judge-run.ts';
-import { prepareTestcase } from '../../../src/tester/load.ts';
+import { prepareTestcase } from '../../runner/open/loader.ts';
 import { runFiles, writeFiles } from '../sandbox/globals/run-files.ts';
 
 const claiming = (text: string) => ({

@@ -1,6 +1,6 @@
 import test from 'ava';
 import { formatScenario } from '../../../src/runner/open/parse/format-scenario.ts';
-import { prepareTestcase } from '../../../src/tester/load.ts';
+import { prepareTestcase } from '../../runner/open/loader.ts';
 import { runFiles, writeFiles } from '../sandbox/globals/run-files.ts';
 
 /** It counts its starts on its disk, and fails a while after each. */

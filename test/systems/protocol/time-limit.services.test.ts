@@ -7,7 +7,7 @@ import { runSeed } from '../../../src/runner/search/sweep/run-seed.ts';
 import type { ProtocolProgram } from '../../../src/scenario/protocol-program.ts';
 import { runWithTimeLimit } from '../../../src/systems/sandbox/load/watchdog.ts';
 import { MachineBusyError } from '../../../src/systems/sandbox/tracer-error.ts';
-import { prepareTestcase } from '../../../src/tester/load.ts';
+import { prepareTestcase } from '../../runner/open/loader.ts';
 import { writeFiles } from '../sandbox/globals/run-files.ts';
 
 const SPIN = `export default () => {

@@ -1,7 +1,8 @@
 import { join } from 'node:path';
 import { listRequestsOfTests } from '../../../src/tester/cli/init/run-tests.ts';
 import { temporaryFolder } from '../../cli/application.ts';
-import { needs, TRACER } from '../../needs.ts';
+import { needs } from '../../needs.ts';
+import { TRACER } from '../tracer.ts';
 
 needs(TRACER).test("a project's tests report their progress, and are stopped at the budget", (t) => {
   const text = 'services: {}\nclients: { tests: { command: sleep 100 } }';

@@ -8,8 +8,9 @@ import { addMissing, findOwnedPort, markPorts } from '../../../src/tester/cli/in
 import { EXAMPLES } from '../../../src/tester/cli/init/store/format-store.ts';
 import { completeRequests, listDeletes } from '../../../src/tester/cli/init/store/related-requests.ts';
 import { runApplication } from '../../cli/application.ts';
-import { needs, TRACER } from '../../needs.ts';
-import { type Files, writeProject } from '../init/project.ts';
+import { type Files, writeProject } from '../../cli/project.ts';
+import { needs } from '../../needs.ts';
+import { TRACER } from '../tracer.ts';
 
 test('one port describes hosts whose ports count up', (t) => {
   t.deepEqual(

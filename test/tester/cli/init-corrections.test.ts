@@ -2,9 +2,10 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import { runApplication } from '../../cli/application.ts';
-import { needs, succeeds, TRACER } from '../../needs.ts';
+import { type Files, writeProject } from '../../cli/project.ts';
+import { needs, succeeds } from '../../needs.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
-import { type Files, writeProject } from '../init/project.ts';
+import { TRACER } from '../tracer.ts';
 
 const { test } = needs(TRACER, 'curl');
 

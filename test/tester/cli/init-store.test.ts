@@ -4,9 +4,11 @@ import test from 'ava';
 import { parse } from 'yaml';
 import { type FoundRoutes, findRoutes } from '../../../src/tester/cli/init/store/find-routes.ts';
 import { runApplication } from '../../cli/application.ts';
-import { needs, TRACER } from '../../needs.ts';
+import { type Files, writeProject } from '../../cli/project.ts';
+import { needs } from '../../needs.ts';
 import { IS_SOAK } from '../../soak.ts';
-import { draft, type Files, writeProject } from '../init/project.ts';
+import { draft } from '../init/project.ts';
+import { TRACER } from '../tracer.ts';
 
 type Reply = readonly [status: number, body: unknown];
 

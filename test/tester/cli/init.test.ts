@@ -3,8 +3,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
 import { runApplication } from '../../cli/application.ts';
+import { writeProject } from '../../cli/project.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
-import { nodeProject, writeProject } from '../init/project.ts';
+import { nodeProject } from '../init/project.ts';
 
 const serve = (handler: string, port = 'process.env.PORT'): string =>
   `require('http').createServer((request, response) => { ${handler} }).listen(${port});`;

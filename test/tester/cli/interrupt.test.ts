@@ -4,9 +4,10 @@ import { readdirSync, readFileSync, readlinkSync, realpathSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { attempt } from '../../../src/base/lib/attempt.ts';
 import { application } from '../../cli/application.ts';
-import { freePorts } from '../../cluster/server/running.ts';
-import { needs, TRACER } from '../../needs.ts';
-import { writeProject } from '../init/project.ts';
+import { writeProject } from '../../cli/project.ts';
+import { freePorts } from '../../free-ports.ts';
+import { needs } from '../../needs.ts';
+import { TRACER } from '../tracer.ts';
 
 const SERVER = `let count = 0;
   require('node:http').createServer((_, response) => response.end(String(++count))).listen(80);`;

@@ -4,10 +4,11 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import { APPLICATION_FILE } from '../../../src/base/os/home.ts';
-import { needs, TRACER } from '../../needs.ts';
+import { needs } from '../../needs.ts';
 import { redisFor } from '../../runner/search/sweep/redis-server.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 import { createFiles } from '../services/native/files/run-command.ts';
+import { TRACER } from '../tracer.ts';
 
 const FILES = {
   'real.yaml': 'services: { app: { command: sleep 1 } }\nclients: { user: { command: "true" } }',

@@ -1,6 +1,7 @@
 import type { ServicesRun } from '../../../src/tester/services/recording/services-run.ts';
-import { needs, REDIS, TRACER } from '../../needs.ts';
+import { needs, REDIS } from '../../needs.ts';
 import { saveFinding, startUntil } from '../race/counter.ts';
+import { TRACER } from '../tracer.ts';
 
 needs(TRACER, REDIS).test('play serves the run of a finding', async (t) => {
   const { getOutput } = await startUntil(

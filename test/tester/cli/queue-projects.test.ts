@@ -9,11 +9,12 @@ import { Broker } from '../../../src/runner/search/queue/broker.ts';
 import { SearchRegistry } from '../../../src/runner/search/queue/registry.ts';
 import { application } from '../../cli/application.ts';
 import { follow } from '../../cli/follow.ts';
-import { needs, TRACER } from '../../needs.ts';
+import { needs } from '../../needs.ts';
 import { freezeAmidJob } from '../../runner/search/queue/watch-redis.ts';
 import { redisFor } from '../../runner/search/sweep/redis-server.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
 import { writeProject } from '../services/hosting/run-project.ts';
+import { TRACER } from '../tracer.ts';
 
 function start(t: ExecutionContext, cwd: string, ...args: string[]) {
   const child = spawn(application, args, { cwd, stdio: ['ignore', 'pipe', 'pipe'] });

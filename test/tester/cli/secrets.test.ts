@@ -6,9 +6,10 @@ import { inflateRawSync } from 'node:zlib';
 import type { ExecutionContext } from 'ava';
 import { escapeText } from '../../../src/runner/report/html/escape.ts';
 import { runApplication } from '../../cli/application.ts';
-import { needs, REDIS, TRACER } from '../../needs.ts';
+import { writeProject } from '../../cli/project.ts';
+import { needs, REDIS } from '../../needs.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
-import { writeProject } from '../init/project.ts';
+import { TRACER } from '../tracer.ts';
 
 const { test } = needs(TRACER);
 const { test: testShop } = needs(TRACER, REDIS);

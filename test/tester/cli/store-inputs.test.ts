@@ -2,8 +2,8 @@ import { chmodSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
 import { filesIn, runApplication, runShell } from '../../cli/application.ts';
+import { writeProject } from '../../cli/project.ts';
 import { IS_SOAK } from '../../soak.ts';
-import { writeProject } from '../init/project.ts';
 import { testTraced } from '../services/hosting/run-project.ts';
 
 /** It keeps its values only in memory, and prints all that it was given, in colour. */

@@ -4,8 +4,9 @@ import { readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import { temporaryFolder } from '../../cli/application.ts';
-import { needs, TRACER } from '../../needs.ts';
+import { needs } from '../../needs.ts';
 import { repositoryRoot } from '../../tidy/repository.ts';
+import { TRACER } from '../tracer.ts';
 import { EDITS } from './edits.ts';
 import { BUGS, CORPUS_FOLDER, installStore, NO_BUG, type StoreName, writeScenario } from './stores.ts';
 

@@ -10,8 +10,9 @@ import { loadTestcase } from '../../../src/tester/load.ts';
 import { createCrashPoint } from '../../../src/tester/nemesis/tried-points.ts';
 import { findTimers } from '../../../src/tester/services/baseline/find-timers.ts';
 import { temporaryFolder } from '../../cli/application.ts';
-import { needs, TRACER } from '../../needs.ts';
+import { needs } from '../../needs.ts';
 import { toCall } from '../nemesis/mock-cluster.ts';
+import { TRACER } from '../tracer.ts';
 import { writeScenario } from './stores.ts';
 
 function load(t, store, bug, edit = (text) => text, code = '') {

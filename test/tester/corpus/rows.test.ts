@@ -4,8 +4,9 @@ import test from 'ava';
 import { dropSnapshots } from '../../../src/runner/run/snapshots.ts';
 import { loadTestcase } from '../../../src/tester/load.ts';
 import { temporaryFolder } from '../../cli/application.ts';
-import { needs, TRACER } from '../../needs.ts';
+import { needs } from '../../needs.ts';
 import { runFirstOfRow } from '../grade/search/run-row.ts';
+import { TRACER } from '../tracer.ts';
 import { EDITS } from './edits.ts';
 import { CORPUS_FOLDER, installStore, writeScenario } from './stores.ts';
 

@@ -6,8 +6,9 @@ import { runAndJudge } from '../../../src/runner/run/judge-run.ts';
 import { dropSnapshots } from '../../../src/runner/run/snapshots.ts';
 import { loadTestcase } from '../../../src/tester/load.ts';
 import { temporaryFolder } from '../../cli/application.ts';
-import { needs, TRACER } from '../../needs.ts';
+import { needs } from '../../needs.ts';
 import { IS_SOAK } from '../../soak.ts';
+import { TRACER } from '../tracer.ts';
 import { BUGS, CORPUS_FOLDER, NO_BUG, STORE_NAMES, type StoreName, writeScenario } from './stores.ts';
 
 /** Their scenarios have no baseline, and few requests. */

@@ -7,8 +7,9 @@ import { guessRequests } from '../../../src/tester/init/cluster/guess-requests.t
 import { listStartScripts } from '../../../src/tester/init/cluster/start-scripts.ts';
 import { draftScenario, surveyProject } from '../../../src/tester/init/entry.ts';
 import { Folder } from '../../../src/tester/init/folder.ts';
+import { type Files, writeProject } from '../../cli/project.ts';
 import { needs } from '../../needs.ts';
-import { draft, type Files, writeProject } from './project.ts';
+import { draft } from './project.ts';
 
 const readme = (code: string): Files => ({
   'README.md': `A replicated key-value store.\n~~~\n${code}\n~~~\n`,

@@ -1,23 +1,9 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import { parse } from 'yaml';
 import { readTestcase } from '../../../src/runner/open/parse/testcase.ts';
 import { type DraftedScenario, draftScenario } from '../../../src/tester/init/entry.ts';
 import { readScenarioFile } from '../../../src/tester/scenario/read.ts';
-import { temporaryFolder } from '../../cli/application.ts';
-
-/** Texts by path. Anything else is written as JSON. */
-export type Files = Readonly<Record<string, string | object>>;
-
-export function writeProject(t: ExecutionContext, files: Files): string {
-  const folder = temporaryFolder(t);
-  for (const [path, content] of Object.entries(files)) {
-    mkdirSync(dirname(join(folder, path)), { recursive: true });
-    writeFileSync(join(folder, path), typeof content === 'string' ? content : JSON.stringify(content));
-  }
-  return folder;
-}
+import { type Files, writeProject } from '../../cli/project.ts';
 
 type Services = Readonly<Record<string, Readonly<Record<string, unknown>> | undefined>>;
 

@@ -1,6 +1,7 @@
 import test from 'ava';
+import type { Files } from '../../cli/project.ts';
 import { needs, succeeds } from '../../needs.ts';
-import { draft, type Files, nodeProject } from './project.ts';
+import { draft, nodeProject } from './project.ts';
 
 const VENV = {
   '.venv/bin/python': '',

@@ -1,4 +1,5 @@
-import { needs, succeeds, TRACER } from '../../needs.ts';
+import { needs, succeeds } from '../../needs.ts';
+import { TRACER } from '../tracer.ts';
 import '../services/servers/installed.ts';
 import { IS_SOAK } from '../../soak.ts';
 import { APPS, createScenario } from './apps.ts';

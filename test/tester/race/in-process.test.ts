@@ -1,8 +1,9 @@
 import { dirname, join } from 'node:path';
 import { race } from '../../../src/entries/library.ts';
 import { runApplication } from '../../cli/application.ts';
-import { needs, TRACER } from '../../needs.ts';
+import { needs } from '../../needs.ts';
 import { writeProject } from '../services/hosting/run-project.ts';
+import { TRACER } from '../tracer.ts';
 
 const { test } = needs(TRACER, 'redis-server', 'curl');
 

@@ -4,10 +4,11 @@ import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import { APPLICATION_FILE } from '../../../src/base/os/home.ts';
-import { needs, TRACER } from '../../needs.ts';
+import { needs } from '../../needs.ts';
 import { connect } from '../../runner/search/queue/scripted-queue.ts';
 import { freezeAmidJob, listKeysLeft } from '../../runner/search/queue/watch-redis.ts';
 import { redisFor } from '../../runner/search/sweep/redis-server.ts';
+import { TRACER } from '../tracer.ts';
 import { ENVIRONMENT, raceCounter, startUntil } from './counter.ts';
 
 function start(t: ExecutionContext, cwd: string, ...words: string[]) {

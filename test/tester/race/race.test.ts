@@ -2,9 +2,10 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { APPLICATION_FILE } from '../../../src/base/os/home.ts';
-import { needs, REDIS, TRACER } from '../../needs.ts';
+import { needs, REDIS } from '../../needs.ts';
 import { writeProject } from '../services/hosting/run-project.ts';
 import { testWith } from '../services/servers/installed.ts';
+import { TRACER } from '../tracer.ts';
 import { raceCounter } from './counter.ts';
 
 const { serial } = needs(TRACER, REDIS);

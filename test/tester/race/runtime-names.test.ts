@@ -1,8 +1,9 @@
 import { copyFileSync, mkdirSync, symlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { runApplication } from '../../cli/application.ts';
-import { needs, REDIS, TRACER } from '../../needs.ts';
-import { writeProject } from '../init/project.ts';
+import { writeProject } from '../../cli/project.ts';
+import { needs, REDIS } from '../../needs.ts';
+import { TRACER } from '../tracer.ts';
 
 const SERVER = `const send = (command) => new Promise((resolve) => {
   const socket = require('net').connect(6379, 'cache').on('data', (reply) => { socket.end(); resolve(reply); });

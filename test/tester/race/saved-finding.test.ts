@@ -4,7 +4,8 @@ import test from 'ava';
 import { race } from '../../../src/entries/library.ts';
 import type { RaceSchedule, RaceStep } from '../../../src/tester/plan/race-schedule.ts';
 import { hasFairSteps } from '../../../src/tester/race/fair-schedule.ts';
-import { needs, REDIS, TRACER } from '../../needs.ts';
+import { needs, REDIS } from '../../needs.ts';
+import { TRACER } from '../tracer.ts';
 import { raceCounter, saveFinding, startUntil } from './counter.ts';
 
 const { serial } = needs(TRACER, REDIS);

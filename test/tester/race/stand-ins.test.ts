@@ -1,6 +1,7 @@
 import { race } from '../../../src/entries/library.ts';
-import { needs, TRACER } from '../../needs.ts';
+import { needs } from '../../needs.ts';
 import { runProject, writeProject } from '../services/hosting/run-project.ts';
+import { TRACER } from '../tracer.ts';
 
 const { test } = needs(TRACER, 'curl');
 

@@ -1,4 +1,4 @@
 import '../services/servers/installed.ts';
-import { declareScenarios } from '../../determinism/declare-scenarios.ts';
+import { declareTestcases } from './declare-testcases.ts';
 
-declareScenarios({ withPrograms: true });
+declareTestcases({ withPrograms: true });

@@ -1,5 +1,11 @@
 import test from 'ava';
-import { parseComposeEnv, parseNodeEnv } from '../../../src/tester/services/load/env-file.ts';
+import { LimitError } from '../../../src/base/lib/limits.ts';
+import {
+  listSkippedLines,
+  parseComposeEnv,
+  parseNodeEnv,
+} from '../../../src/tester/services/load/env-file.ts';
+import { declareFuzzing } from '../../check/formats/fuzz.ts';
 
 for (const [line, ofNode, ofCompose = ofNode] of [
   ['A=1\n  # a note', '1'],
@@ -24,3 +30,10 @@ for (const [line, ofNode, ofCompose = ofNode] of [
     t.deepEqual(Object.fromEntries(parseNodeEnv(text)), { ...others, A: ofNode });
     t.deepEqual(Object.fromEntries(parseComposeEnv(text, () => undefined)), { ...others, A: ofCompose });
   });
+
+declareFuzzing(
+  '.env',
+  [`A=1\nexport B="x\\n$A"\n# c\nC='y\nz' # d\nA=\${A:-\${B}}$A\n`],
+  (text) => [parseNodeEnv(text), listSkippedLines(text), parseComposeEnv(text, () => undefined)],
+  [LimitError],
+);

@@ -2,8 +2,9 @@
 import { spawnSync } from 'node:child_process';
 import type { ExecutionContext } from 'ava';
 import { APPLICATION_FILE } from '../../../src/base/os/home.ts';
-import { needs, TRACER } from '../../needs.ts';
+import { needs } from '../../needs.ts';
 import { createFiles } from '../services/native/files/run-command.ts';
+import { TRACER } from '../tracer.ts';
 
 const { test } = needs(TRACER);
 const panic = (message: string) =>

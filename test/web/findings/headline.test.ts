@@ -6,10 +6,10 @@ import { playScenario } from '../../../src/runner/report/recording/played-run.ts
 import { buildRequested } from '../../../src/runner/report/session/build-requested.ts';
 import { Session } from '../../../src/runner/report/session/session.ts';
 import { createBadge } from '../../../src/runner/report/terminal/damage.ts';
-import { loadTestcase } from '../../../src/tester/load.ts';
 import { compareOperations, describeComparison } from '../../../src/web/branches/changed-results.ts';
 import { describeFork } from '../../../src/web/findings/fork-headline.ts';
 import { temporaryFolder, testcases } from '../../cli/application.ts';
+import { loadTestcase } from '../../runner/open/loader.ts';
 import { KEEPS_SURPLUS, MOVE, writeNode } from '../../store/own/edited-node.ts';
 
 const read = (file: string) => readFileSync(join(testcases, file), 'utf8');
@@ -18,7 +18,7 @@ const read = (file: string) => readFileSync(join(testcases, file), 'utf8');
 function open(file: string, text = read(file), nodeFile?: string) {
   const withNode = nodeFile && loadTestcase(join(testcases, file), { protocol: nodeFile }).build(1);
   const session = new Session((request) =>
-    buildRequested(request, undefined, { buildWithNode: () => withNode }),
+    buildRequested(request, undefined, { buildWithNode: () => withNode, buildMeasured: () => undefined }),
   );
   const play = (changes) => {
     const { run, film } = session.open({ file, text, seed: 1, changes });

@@ -2,7 +2,8 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Client } from '../../../../src/cluster/client/client.ts';
 import type { FaultCommand } from '../../../../src/cluster/server/fault-injection/fault-injection.ts';
-import { Running, until } from '../../../cluster/server/running.ts';
+import { Running } from '../../../cluster/server/running.ts';
+import { until } from '../../../until.ts';
 import { residentBytes } from '../contestant.ts';
 import type { Certificates } from './certificates.ts';
 

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { buildReleased, RELEASED_VERSION } from '../../../cli/build-released.ts';
-import { freePorts } from '../../../cluster/server/running.ts';
+import { freePorts } from '../../../free-ports.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
 import { computeGrowth } from '../soak.ts';
 import { Certificates } from './certificates.ts';

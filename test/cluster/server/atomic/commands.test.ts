@@ -6,9 +6,10 @@ import type { ExecutionContext } from 'ava';
 import test from 'ava';
 import { temporaryFolder } from '../../../cli/application.ts';
 import { follow } from '../../../cli/follow.ts';
+import { until } from '../../../until.ts';
 import { send } from '../clients.ts';
 import { openLoneServer } from '../lone-server.ts';
-import { Running, until } from '../running.ts';
+import { Running } from '../running.ts';
 
 function openShell(t: ExecutionContext) {
   const folder = temporaryFolder(t);

@@ -7,9 +7,11 @@ import test from 'ava';
 import { escapeControls } from '../../../../src/cluster/cli/client/escaped-output.ts';
 import { temporaryFolder } from '../../../cli/application.ts';
 import { follow } from '../../../cli/follow.ts';
+import { freePorts } from '../../../free-ports.ts';
+import { until } from '../../../until.ts';
 import { send } from '../clients.ts';
 import { openLoneServer } from '../lone-server.ts';
-import { freePorts, Running, until } from '../running.ts';
+import { Running } from '../running.ts';
 
 test.serial('store lock holds the lock until the children of its command have ended', async (t) => {
   const { address } = await openLoneServer(t);

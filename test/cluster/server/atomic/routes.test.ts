@@ -2,8 +2,8 @@ import type { ExecutionContext } from 'ava';
 import test from 'ava';
 import { RESERVED_PREFIX } from '../../../../src/base/model/reserved-keys.ts';
 import { Client } from '../../../../src/cluster/client/client.ts';
+import { until } from '../../../until.ts';
 import { openLoneServer } from '../lone-server.ts';
-import { until } from '../running.ts';
 import { StoreClient } from '../store-client.ts';
 
 type Body = Record<string, unknown> & { rev: string; token: number; detail: string; cursor?: string };

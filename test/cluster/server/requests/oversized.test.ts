@@ -9,11 +9,13 @@ import { loadTalkMethod } from '../../../../src/cluster/server/grpc/frame.ts';
 import { loadHealthService } from '../../../../src/cluster/server/grpc/health.ts';
 import { loadStoreService } from '../../../../src/cluster/server/grpc/store.ts';
 import { temporaryFolder } from '../../../cli/application.ts';
+import { freePorts } from '../../../free-ports.ts';
 import { IS_SOAK } from '../../../soak.ts';
+import { until } from '../../../until.ts';
 import { writeCertificate } from '../certificate.ts';
 import { createSecureAgent, send } from '../clients.ts';
 import { openLoneServer } from '../lone-server.ts';
-import { freePorts, Running, until } from '../running.ts';
+import { Running } from '../running.ts';
 import { StoreClient } from '../store-client.ts';
 import { generateLimitRequests } from './oversized-requests.ts';
 

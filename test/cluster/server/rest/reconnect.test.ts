@@ -5,9 +5,9 @@ import test from 'ava';
 import { EventSource } from 'undici';
 import { Client } from '../../../../src/cluster/client/client.ts';
 import type { Change } from '../../../../src/cluster/client/events.ts';
+import { until } from '../../../until.ts';
 import { send } from '../clients.ts';
 import { openLoneServer } from '../lone-server.ts';
-import { until } from '../running.ts';
 
 /** Relays TCP, so that a connection can be broken while both ends keep running. */
 async function openRelay(t: ExecutionContext, to: string) {

@@ -1,8 +1,8 @@
 import { request } from 'node:http';
 import test from 'ava';
+import { freePorts } from '../../../free-ports.ts';
 import { send } from '../clients.ts';
 import { openLoneServer } from '../lone-server.ts';
-import { freePorts } from '../running.ts';
 import { StoreClient } from '../store-client.ts';
 
 const DEEP = '['.repeat(100_000) + ']'.repeat(100_000);

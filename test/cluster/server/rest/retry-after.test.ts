@@ -1,7 +1,7 @@
 import test from 'ava';
+import { until } from '../../../until.ts';
 import { send } from '../clients.ts';
 import { openLoneServer } from '../lone-server.ts';
-import { until } from '../running.ts';
 
 test.serial('a write has Retry-After only if it has certainly failed', async (t) => {
   const { address, node } = await openLoneServer(t, { compat: true, operationTimeoutMs: 200 });

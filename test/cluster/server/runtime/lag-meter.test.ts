@@ -4,9 +4,9 @@ import { nodeId, requestId } from '../../../../src/base/model/ids.ts';
 import { Client } from '../../../../src/cluster/client/client.ts';
 import { LagMeter } from '../../../../src/cluster/server/runtime/lag-meter.ts';
 import { temporaryFolder } from '../../../cli/application.ts';
+import { until } from '../../../until.ts';
 import { send } from '../clients.ts';
 import { openLoneServer } from '../lone-server.ts';
-import { until } from '../running.ts';
 
 const TOMBSTONE_LIFE_MS = 2_000;
 

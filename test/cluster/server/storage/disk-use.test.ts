@@ -2,9 +2,9 @@ import test from 'ava';
 import { LogFileEngine } from '../../../../src/cluster/server/storage/log-files.ts';
 import { sizeOf } from '../../../bench/live/disk-use.ts';
 import { temporaryFolder } from '../../../cli/application.ts';
+import { until } from '../../../until.ts';
 import { send } from '../clients.ts';
 import { openLoneServer } from '../lone-server.ts';
-import { until } from '../running.ts';
 import { createPut } from './create-put.ts';
 
 const MEGABYTE = 1_000_000;

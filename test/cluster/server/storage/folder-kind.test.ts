@@ -17,9 +17,11 @@ import {
   restoreFolder,
 } from '../../../../src/cluster/server/storage/offline.ts';
 import { temporaryFolder } from '../../../cli/application.ts';
+import { freePorts } from '../../../free-ports.ts';
+import { until } from '../../../until.ts';
 import { send } from '../clients.ts';
 import { openLoneServer } from '../lone-server.ts';
-import { freePorts, Running, until, untilPortIsClosed } from '../running.ts';
+import { Running, untilPortIsClosed } from '../running.ts';
 
 const OTHER_FILES = ['lost+found/0.log2', 'backup.ndjson'];
 const REFUSALS: Readonly<Record<FolderKind, RegExp>> = {

@@ -8,9 +8,9 @@ import {
   restoreFolder,
 } from '../../../../src/cluster/server/storage/offline.ts';
 import { temporaryFolder } from '../../../cli/application.ts';
+import { until } from '../../../until.ts';
 import { send } from '../clients.ts';
 import { openLoneServer } from '../lone-server.ts';
-import { until } from '../running.ts';
 
 async function* values(count: number, isCut = false): AsyncGenerator<InitialValue> {
   for (let index = 0; index < count; index += 1) yield { key: `k${index}`, value: '"old"' };

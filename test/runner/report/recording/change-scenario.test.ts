@@ -1,14 +1,14 @@
 import { join } from 'node:path';
 import test from 'ava';
 import { formatScenario } from '../../../../src/runner/open/parse/format-scenario.ts';
+import { readScenarioFile } from '../../../../src/runner/open/parse/scenario-file.ts';
 import { readTestcase } from '../../../../src/runner/open/parse/testcase.ts';
 import { changeScenario } from '../../../../src/runner/report/recording/change-scenario.ts';
 import { playScenario } from '../../../../src/runner/report/recording/played-run.ts';
-import { loadTestcase } from '../../../../src/tester/load.ts';
-import { readScenarioFile } from '../../../../src/tester/scenario/read.ts';
 import { findFirstDifference } from '../../../../src/web/branches/branch.ts';
 import { testcases } from '../../../cli/application.ts';
 import { writeNode } from '../../../store/own/edited-node.ts';
+import { loadTestcase } from '../../open/loader.ts';
 
 for (const nodes of [10, 26, 1001])
   test(`a fork of a classic testcase with ${nodes} nodes keeps its settings`, (t) => {

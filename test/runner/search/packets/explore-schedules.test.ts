@@ -1,12 +1,12 @@
 import test from 'ava';
 import { findFailures } from '../../../../src/runner/explain/identity/failures.ts';
+import { readScenarioFile } from '../../../../src/runner/open/parse/scenario-file.ts';
 import {
   type ExploreOptions,
   exploreSchedules,
 } from '../../../../src/runner/search/packets/explore-schedules.ts';
 import type { Protocol } from '../../../../src/scenario/protocol.ts';
 import type { Scenario } from '../../../../src/scenario/scenario.ts';
-import { readScenarioFile } from '../../../../src/tester/scenario/read.ts';
 
 type Message = { readonly about: number; readonly value?: string | null; readonly counter?: number };
 

@@ -1,9 +1,9 @@
 import test from 'ava';
 import { tick } from '../../../../src/base/model/time.ts';
+import { readScenarioFile } from '../../../../src/runner/open/parse/scenario-file.ts';
 import { Network, type PacketSink } from '../../../../src/sim/world/network/network.ts';
 import { RandomStreams } from '../../../../src/sim/world/random-streams.ts';
 import { measureMessage } from '../../../../src/store/format/message-size.ts';
-import { readScenarioFile } from '../../../../src/tester/scenario/read.ts';
 import { EVERY_LINK, HOSTS, ONE_TICK } from './experiment.ts';
 
 test('with bytesPerTick, a packet leaves with its last byte, behind the others of its link', (t) => {
@@ -22,14 +22,9 @@ test('with bytesPerTick, a packet leaves with its last byte, behind the others o
   t.deepEqual(fates, [1, 11, 12, 'queue-full', 1, 52]);
 });
 
-test('bytesPerTick is refused beside packetsPerTick, and for services', (t) => {
+test('bytesPerTick is refused beside packetsPerTick', (t) => {
   const read = (text: string) => () => readScenarioFile(`title: t\nend: 100\n${text}`, 't.yaml').build(1);
   t.throws(read('network: { bandwidth: { bytesPerTick: 1, packetsPerTick: 1 } }'), {
     message: /exclude each other/,
   });
-  for (const limit of [
-    'network: { bandwidth: { bytesPerTick: 1 } }',
-    'faults: [{ at: 1, bandwidth: { bytesPerTick: 1 } }]',
-  ])
-    t.throws(read(`services: { db: { use: redis } }\n${limit}`), { message: /not measured in bytes/ });
 });

@@ -1,8 +1,8 @@
 import test from 'ava';
 import { formatScenario } from '../../../../src/runner/open/parse/format-scenario.ts';
+import { readScenarioFile } from '../../../../src/runner/open/parse/scenario-file.ts';
 import { simulate } from '../../../../src/runner/run/simulate.ts';
 import type { TraceEvent } from '../../../../src/sim/trace/event.ts';
-import { readScenarioFile } from '../../../../src/tester/scenario/read.ts';
 
 /** Node 2 sends a write to nodes 1 and 3 at tick 410. The fault affects its packet to node 3. */
 const scenarioWith = (fate: string) => `

@@ -1,11 +1,11 @@
 import { join } from 'node:path';
 import test from 'ava';
 import { formatScenario } from '../../../../src/runner/open/parse/format-scenario.ts';
+import { readScenarioFile } from '../../../../src/runner/open/parse/scenario-file.ts';
 import { runTestcase } from '../../../../src/runner/open/run-testcase.ts';
 import { gradeRun, judgeRun } from '../../../../src/runner/run/judge-run.ts';
-import { loadTestcase } from '../../../../src/tester/load.ts';
-import { readScenarioFile } from '../../../../src/tester/scenario/read.ts';
 import { testcases } from '../../../cli/application.ts';
+import { loadTestcase } from '../../../runner/open/loader.ts';
 import { IS_SOAK } from '../../../soak.ts';
 
 const load = (name: string, loss?: string) =>

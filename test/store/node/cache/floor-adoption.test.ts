@@ -1,7 +1,7 @@
 import test from 'ava';
+import { readScenarioFile } from '../../../../src/runner/open/parse/scenario-file.ts';
 import { playSimulation } from '../../../../src/runner/run/simulation.ts';
 import { createRecorder } from '../../../../src/runner/run/trace.ts';
-import { readScenarioFile } from '../../../../src/tester/scenario/read.ts';
 
 const HOT_KEYS = Array.from({ length: 12 }, (_, index) => `hot${index}`);
 

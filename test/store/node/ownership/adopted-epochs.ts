@@ -1,6 +1,6 @@
+import { readScenarioFile } from '../../../../src/runner/open/parse/scenario-file.ts';
 import { playSimulation } from '../../../../src/runner/run/simulation.ts';
 import { createRecorder } from '../../../../src/runner/run/trace.ts';
-import { readScenarioFile } from '../../../../src/tester/scenario/read.ts';
 
 /** Runs a scenario, and returns the epochs of n1, such as `1,2,3 to 1,2,3,4`. */
 export function listAdoptedEpochs(text: string, seed?: number): readonly string[] {

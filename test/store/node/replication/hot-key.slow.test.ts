@@ -1,6 +1,6 @@
 import test from 'ava';
+import { readScenarioFile } from '../../../../src/runner/open/parse/scenario-file.ts';
 import { simulate } from '../../../../src/runner/run/simulate.ts';
-import { readScenarioFile } from '../../../../src/tester/scenario/read.ts';
 
 const OPERATIONS = 1_000;
 

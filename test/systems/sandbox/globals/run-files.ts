@@ -4,8 +4,8 @@ import type { ExecutionContext } from 'ava';
 import { playSimulation } from '../../../../src/runner/run/simulation.ts';
 import { createRecorder } from '../../../../src/runner/run/trace.ts';
 import { formatLogLine } from '../../../../src/sim/trace/process-note.ts';
-import { prepareTestcase } from '../../../../src/tester/load.ts';
 import { temporaryFolder } from '../../../cli/application.ts';
+import { prepareTestcase } from '../../../runner/open/loader.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
 
 /** What the nodes of a protocol said in a run. */

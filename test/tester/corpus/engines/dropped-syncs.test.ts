@@ -6,10 +6,11 @@ import type { ExecutionContext } from 'ava';
 import { must } from '../../../../src/base/lib/assert.ts';
 import { compareText } from '../../../../src/base/lib/order.ts';
 import { temporaryFolder } from '../../../cli/application.ts';
-import { needs, TRACER } from '../../../needs.ts';
+import { needs } from '../../../needs.ts';
 import { IS_SOAK } from '../../../soak.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
 import { runIn } from '../../services/native/files/run-command.ts';
+import { TRACER } from '../../tracer.ts';
 import { describeEngine, ENGINES, type Engine, formatPattern, installEngine } from './engines.ts';
 import { NEEDED_SYNCS, type NeededSync, type SyncClass, UNNEEDED_SYNCS } from './syncs.ts';
 

@@ -1,7 +1,8 @@
 /** What holds for every finding of `explore`. How many bugs it finds is measured by `test/bench/raft-findings.ts`. */
 
 import { runApplication, temporaryFolder } from '../../../cli/application.ts';
-import { needs, TRACER } from '../../../needs.ts';
+import { needs } from '../../../needs.ts';
+import { TRACER } from '../../tracer.ts';
 import { RAFT_BUGS, type RaftBug, writeRaftScenario } from './raft-store.ts';
 
 const LIMITS = ['--runs', '40', '--time', '24h', '--workers', '1'];

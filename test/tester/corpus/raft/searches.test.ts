@@ -6,9 +6,10 @@ import test from 'ava';
 import { dropSnapshots } from '../../../../src/runner/run/snapshots.ts';
 import { loadTestcase } from '../../../../src/tester/load.ts';
 import { application } from '../../../cli/application.ts';
-import { needs, TRACER } from '../../../needs.ts';
+import { needs } from '../../../needs.ts';
 import { IS_SOAK } from '../../../soak.ts';
 import { runFirstOfRow } from '../../grade/search/run-row.ts';
+import { TRACER } from '../../tracer.ts';
 import { writeRaftScenario } from './raft-store.ts';
 
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'orrery-raft-')));

@@ -11,7 +11,7 @@ import type { Trial } from '../../../../src/tester/explore/search/trial.ts';
 import type { Tactics } from '../../../../src/tester/plan/rounds/scripts.ts';
 import { runApplication, temporaryFolder } from '../../../cli/application.ts';
 import { follow } from '../../../cli/follow.ts';
-import { needs, TRACER } from '../../../needs.ts';
+import { needs } from '../../../needs.ts';
 import { writeRaftScenario } from '../../corpus/raft/raft-store.ts';
 import { writeProject } from '../../services/hosting/run-project.ts';
 import {
@@ -21,6 +21,7 @@ import {
   loadCluster,
   runCluster,
 } from '../../services/hosting/small-cluster.ts';
+import { TRACER } from '../../tracer.ts';
 
 const TACTICS: Tactics = {
   aims: [],

@@ -10,7 +10,7 @@ import {
 import { declareRoute, listUnused } from '../../../../src/tester/race/flow/flow-coverage.ts';
 import { addRoutes, describeRoutes } from '../../../../src/tester/race/flow/routes.ts';
 import type { Step } from '../../../../src/tester/race/flow/step.ts';
-import { writeProject } from '../../init/project.ts';
+import { writeProject } from '../../../cli/project.ts';
 
 const parse = (document: unknown) =>
   parseDescription({

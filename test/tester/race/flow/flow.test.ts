@@ -2,9 +2,11 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import { runApplication } from '../../../cli/application.ts';
-import { needs, TRACER } from '../../../needs.ts';
+import { writeProject } from '../../../cli/project.ts';
+import { needs } from '../../../needs.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
-import { nodeProject, writeProject } from '../../init/project.ts';
+import { nodeProject } from '../../init/project.ts';
+import { TRACER } from '../../tracer.ts';
 
 const { serial } = needs(TRACER, 'curl');
 

@@ -4,9 +4,10 @@ import { readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import { runApplication } from '../../../cli/application.ts';
-import { needs, TRACER } from '../../../needs.ts';
+import { type Files, writeProject } from '../../../cli/project.ts';
+import { needs } from '../../../needs.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
-import { type Files, writeProject } from '../../init/project.ts';
+import { TRACER } from '../../tracer.ts';
 
 const { serial } = needs(TRACER, 'curl');
 const SECRETS = /sesame|Tulip|eve@/;

@@ -3,10 +3,11 @@ import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import { stringify } from 'yaml';
 import { runApplication } from '../../../cli/application.ts';
-import { anyProgram, needs, REDIS, succeeds, TRACER } from '../../../needs.ts';
+import { type Files, writeProject } from '../../../cli/project.ts';
+import { anyProgram, needs, REDIS, succeeds } from '../../../needs.ts';
 import { IS_SOAK } from '../../../soak.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
-import { type Files, writeProject } from '../../init/project.ts';
+import { TRACER } from '../../tracer.ts';
 
 const { serial } = needs(TRACER, 'curl');
 

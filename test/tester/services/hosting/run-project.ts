@@ -7,8 +7,9 @@ import { runAndJudge } from '../../../../src/runner/run/judge-run.ts';
 import { nameServiceHosts } from '../../../../src/scenario/processes.ts';
 import { formatLogLine, isProcessNote } from '../../../../src/sim/trace/process-note.ts';
 import { loadTestcase } from '../../../../src/tester/load.ts';
-import { needs, TRACER } from '../../../needs.ts';
+import { needs } from '../../../needs.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
+import { TRACER } from '../../tracer.ts';
 
 type Files = Readonly<Record<string, string>>;
 

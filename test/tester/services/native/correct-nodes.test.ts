@@ -1,4 +1,5 @@
-import { needs, TRACER } from '../../../needs.ts';
+import { needs } from '../../../needs.ts';
+import { TRACER } from '../../tracer.ts';
 import { CORRECT_NODES, playWorkload } from './correct-nodes.ts';
 
 const SEEDS = 10;

@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { APPLICATION_FILE } from '../../../../src/base/os/home.ts';
-import { needs, TRACER } from '../../../needs.ts';
+import { needs } from '../../../needs.ts';
+import { TRACER } from '../../tracer.ts';
 import { createFiles } from './files/run-command.ts';
 
 needs(TRACER).test('ORRERY_CPU_SECONDS sets how long a program may compute, and must be a number', (t) => {

@@ -1,7 +1,8 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runApplication } from '../../../cli/application.ts';
-import { needs, TRACER } from '../../../needs.ts';
+import { needs } from '../../../needs.ts';
+import { TRACER } from '../../tracer.ts';
 import { createFiles } from './files/run-command.ts';
 
 const CLIENT = "clients: { user: { command: 'true', after: db } }";

@@ -2,7 +2,8 @@ import { spawnSync } from 'node:child_process';
 import { closeSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { application, temporaryFolder } from '../../../cli/application.ts';
-import { needs, TRACER } from '../../../needs.ts';
+import { needs } from '../../../needs.ts';
+import { TRACER } from '../../tracer.ts';
 
 needs(TRACER).test("an inherited file with the number of a tracer's pipe is left alone", (t) => {
   const cwd = temporaryFolder(t);

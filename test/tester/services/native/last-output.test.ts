@@ -2,7 +2,8 @@
 import { spawnSync } from 'node:child_process';
 import type { ExecutionContext } from 'ava';
 import { APPLICATION_FILE } from '../../../../src/base/os/home.ts';
-import { needs, TRACER } from '../../../needs.ts';
+import { needs } from '../../../needs.ts';
+import { TRACER } from '../../tracer.ts';
 import { createFiles } from './files/run-command.ts';
 
 const { test } = needs(TRACER);

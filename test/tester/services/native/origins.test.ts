@@ -9,8 +9,9 @@ import type { PlacedSocketEvent, SocketEvent } from '../../../../src/sim/trace/s
 import { loadTestcase } from '../../../../src/tester/load.ts';
 import { describeTraffic } from '../../../../src/tester/services/explain/traffic/describe-traffic.ts';
 import { chooseFrames } from '../../../../src/tester/services/native/origins/choose-frames.ts';
-import { needs, TRACER } from '../../../needs.ts';
+import { needs } from '../../../needs.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
+import { TRACER } from '../../tracer.ts';
 import { load, tell } from '../explain/traffic/tell.ts';
 import { TINY_CACHE, TINY_CACHE_YAML } from '../tiny-cache.ts';
 import { createFiles } from './files/run-command.ts';

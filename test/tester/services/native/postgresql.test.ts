@@ -1,7 +1,8 @@
 import type { ExecutionContext } from 'ava';
-import { needs, TRACER } from '../../../needs.ts';
+import { needs } from '../../../needs.ts';
 import { IS_SOAK } from '../../../soak.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
+import { TRACER } from '../../tracer.ts';
 import { runPrograms } from '../node/run-programs.ts';
 import { SERVER_FILES } from './servers/servers.ts';
 

@@ -6,7 +6,8 @@ import { runAndJudge } from '../../../../src/runner/run/judge-run.ts';
 import { dropSnapshots } from '../../../../src/runner/run/snapshots.ts';
 import { loadTestcase } from '../../../../src/tester/load.ts';
 import { parseJavaStack } from '../../../../src/tester/services/native/inspect/command-inspector.ts';
-import { needs, TRACER } from '../../../needs.ts';
+import { needs } from '../../../needs.ts';
+import { TRACER } from '../../tracer.ts';
 import { runProject, testTraced, writeProject } from '../hosting/run-project.ts';
 
 const COUNT = `echo $(nproc) $(getconf _NPROCESSORS_ONLN) $(grep -c ^processor /proc/cpuinfo) $(grep -c '^cpu[0-9]' /proc/stat) \

@@ -1,8 +1,9 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { needs, succeeds, TRACER } from '../../../needs.ts';
+import { needs, succeeds } from '../../../needs.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
+import { TRACER } from '../../tracer.ts';
 import { createFiles, runIn } from './files/run-command.ts';
 
 needs(TRACER).test('every Node compiles in the foreground, and does not see the option', async (t) => {

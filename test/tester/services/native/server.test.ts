@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import type { ExecutionContext } from 'ava';
-import { needs, TRACER } from '../../../needs.ts';
+import { needs } from '../../../needs.ts';
+import { TRACER } from '../../tracer.ts';
 import { runPrograms } from '../node/run-programs.ts';
 
 const withRedis = needs(TRACER, 'redis-server').test;

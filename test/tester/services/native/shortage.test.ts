@@ -3,7 +3,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import { APPLICATION_FILE } from '../../../../src/base/os/home.ts';
-import { needs, succeeds, TRACER } from '../../../needs.ts';
+import { needs, succeeds } from '../../../needs.ts';
+import { TRACER } from '../../tracer.ts';
 import { createFiles } from './files/run-command.ts';
 
 const withMounts = needs(TRACER, succeeds('unshare -rm mount -t tmpfs none /mnt', 'a mount namespace')).test;

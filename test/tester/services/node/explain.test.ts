@@ -4,8 +4,9 @@ import { runInMacrotask } from '../../../../src/base/os/run-in-macrotask.ts';
 import { run } from '../../../../src/entries/library.ts';
 import { chooseRowToExplain, recordRun } from '../../../../src/runner/explain/recording.ts';
 import { explainFailure } from '../../../../src/runner/explain/story.ts';
-import { needs, REDIS, TRACER } from '../../../needs.ts';
+import { needs, REDIS } from '../../../needs.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
+import { TRACER } from '../../tracer.ts';
 import { loadPrograms } from './run-programs.ts';
 
 /** Remembers in Redis how often it was asked, and claims that Redis does so, too. */

@@ -1,6 +1,7 @@
 import type { ExecutionContext } from 'ava';
 import { ORRERY_CACHE } from '../../../cli/application.ts';
-import { anyProgram, needs, TRACER } from '../../../needs.ts';
+import { anyProgram, needs } from '../../../needs.ts';
+import { TRACER } from '../../tracer.ts';
 
 process.env['ORRERY_CACHE'] = ORRERY_CACHE;
 

@@ -9,7 +9,8 @@ import { hashProject } from '../../../../src/runner/search/queue/queued-testcase
 import { loadTestcase } from '../../../../src/tester/load.ts';
 import { findRedis } from '../../../../src/tester/services/servers/redis.ts';
 import { filesIn, runApplication } from '../../../cli/application.ts';
-import { needs, REDIS, TRACER } from '../../../needs.ts';
+import { needs, REDIS } from '../../../needs.ts';
+import { TRACER } from '../../tracer.ts';
 import { load } from '../explain/traffic/tell.ts';
 import { runProject, writeProject } from '../hosting/run-project.ts';
 

@@ -4,7 +4,8 @@ import { PLAIN } from '../../../../../src/runner/report/terminal/paint.ts';
 import { runAndJudge } from '../../../../../src/runner/run/judge-run.ts';
 import { describeTraffic } from '../../../../../src/tester/services/explain/traffic/describe-traffic.ts';
 import { formatTrafficStory } from '../../../../../src/tester/services/report/traffic-story.ts';
-import { needs, TRACER } from '../../../../needs.ts';
+import { needs } from '../../../../needs.ts';
+import { TRACER } from '../../../tracer.ts';
 import { TINY_CACHE_YAML } from '../../tiny-cache.ts';
 import { load, sendAtOnce, tell } from './tell.ts';
 

@@ -19,7 +19,8 @@ import { DiskRecorder } from '../../../../../src/tester/services/explain/trail/d
 import { followValue } from '../../../../../src/tester/services/explain/trail/trail.ts';
 import type { Change } from '../../../../../src/tester/services/kernel/disk/change.ts';
 import { DiskReporter } from '../../../../../src/tester/services/kernel/disk/disk-reporter.ts';
-import { needs, TRACER } from '../../../../needs.ts';
+import { needs } from '../../../../needs.ts';
+import { TRACER } from '../../../tracer.ts';
 import { testTraced } from '../../hosting/run-project.ts';
 import {
   CLUSTER_FILES,

@@ -10,9 +10,10 @@ import { runGraded } from '../../../../../src/tester/grade/search/graded-run.ts'
 import { listSituations } from '../../../../../src/tester/grade/search/situations.ts';
 import { loadTestcase } from '../../../../../src/tester/load.ts';
 import { runApplication } from '../../../../cli/application.ts';
-import { needs, TRACER } from '../../../../needs.ts';
+import { needs } from '../../../../needs.ts';
 import { IS_SOAK } from '../../../../soak.ts';
 import { repositoryRoot } from '../../../../tidy/repository.ts';
+import { TRACER } from '../../../tracer.ts';
 import { writeProject } from '../run-project.ts';
 import { EARLY_REPLIES } from './early-replies.ts';
 

@@ -2,7 +2,8 @@ import { execSync } from 'node:child_process';
 import { dirname } from 'node:path';
 import { dropSnapshots } from '../../../../../src/runner/run/snapshots.ts';
 import { loadTestcase } from '../../../../../src/tester/load.ts';
-import { needs, TRACER } from '../../../../needs.ts';
+import { needs } from '../../../../needs.ts';
+import { TRACER } from '../../../tracer.ts';
 import { writeProject } from '../run-project.ts';
 import { play } from './crashing-store.ts';
 

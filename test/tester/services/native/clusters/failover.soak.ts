@@ -2,8 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runApplication, temporaryFolder } from '../../../../cli/application.ts';
-import { needs, succeeds, TRACER } from '../../../../needs.ts';
+import { needs, succeeds } from '../../../../needs.ts';
 import { repositoryRoot } from '../../../../tidy/repository.ts';
+import { TRACER } from '../../../tracer.ts';
 
 const CLUSTERS = [
   ['dqlite', ['dqlite-demo'], 'before during last'],

@@ -3,9 +3,10 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ExecutionContext } from 'ava';
 import { runApplication } from '../../../../cli/application.ts';
-import { needs, TRACER } from '../../../../needs.ts';
+import { needs } from '../../../../needs.ts';
 import { IS_SOAK } from '../../../../soak.ts';
 import { repositoryRoot } from '../../../../tidy/repository.ts';
+import { TRACER } from '../../../tracer.ts';
 import { createFiles } from '../files/run-command.ts';
 import { readFunctions, sweep, X86 } from './measure.ts';
 

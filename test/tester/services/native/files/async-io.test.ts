@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import type { ExecutionContext } from 'ava';
-import { needs, TRACER } from '../../../../needs.ts';
+import { needs } from '../../../../needs.ts';
+import { TRACER } from '../../../tracer.ts';
 import { loadVariants, runFromSnapshot, runFromStart } from '../snapshot/runs.ts';
 import { compileInto, createFiles, runIn } from './run-command.ts';
 

@@ -1,4 +1,5 @@
-import { needs, TRACER } from '../../../../needs.ts';
+import { needs } from '../../../../needs.ts';
+import { TRACER } from '../../../tracer.ts';
 import { runProject, testTraced } from '../../hosting/run-project.ts';
 
 const run = (t, script: string, faults: string) =>

@@ -1,7 +1,8 @@
 /** All folders of these tests lie in the real temporary folder, which the host's own hides. */
 import { readFileSync, symlinkSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { needs, TRACER } from '../../../../needs.ts';
+import { needs } from '../../../../needs.ts';
+import { TRACER } from '../../../tracer.ts';
 import { createFiles, runIn } from './run-command.ts';
 
 const { test } = needs(TRACER);

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { needs, TRACER } from '../../../../needs.ts';
+import { needs } from '../../../../needs.ts';
+import { TRACER } from '../../../tracer.ts';
 import { runUntil, startTraced } from './record-program.ts';
 
 for (const signal of ['SIGSEGV', 'SIGABRT'])

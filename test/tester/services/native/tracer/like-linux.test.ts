@@ -1,8 +1,9 @@
 /** What supervisors and start scripts ask their host, compared with the answers of the real kernel. */
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
-import { needs, succeeds, TRACER } from '../../../../needs.ts';
+import { needs, succeeds } from '../../../../needs.ts';
 import { repositoryRoot } from '../../../../tidy/repository.ts';
+import { TRACER } from '../../../tracer.ts';
 import { createFiles, runIn } from '../files/run-command.ts';
 
 function runOnLinux(command: string, cwd: string): readonly string[] {

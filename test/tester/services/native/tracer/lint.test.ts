@@ -2,8 +2,9 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { machine } from 'node:os';
 import { join } from 'node:path';
-import { needs, succeeds, TRACER } from '../../../../needs.ts';
+import { needs, succeeds } from '../../../../needs.ts';
 import { repositoryRoot } from '../../../../tidy/repository.ts';
+import { TRACER } from '../../../tracer.ts';
 
 const SOURCES = join(repositoryRoot, 'src/tester/services/native/tracer');
 const FLAGS =

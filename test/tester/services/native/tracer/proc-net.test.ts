@@ -1,4 +1,5 @@
-import { needs, TRACER } from '../../../../needs.ts';
+import { needs } from '../../../../needs.ts';
+import { TRACER } from '../../../tracer.ts';
 import { runProject } from '../../hosting/run-project.ts';
 import { TINY_CACHE_YAML } from '../../tiny-cache.ts';
 

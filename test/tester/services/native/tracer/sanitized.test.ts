@@ -4,8 +4,9 @@
  */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import { needs, TRACER } from '../../../../needs.ts';
+import { needs } from '../../../../needs.ts';
 import { repositoryRoot } from '../../../../tidy/repository.ts';
+import { TRACER } from '../../../tracer.ts';
 
 /** Traps need no runtime library, of which musl has none. */
 const FLAGS = ['-g', '-O0', '-w', '-fsanitize=undefined', '-fsanitize-undefined-trap-on-error'];

@@ -1,7 +1,8 @@
 /** What the tracer leaves out to save time must not show in a program. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { needs, TRACER } from '../../../../needs.ts';
+import { needs } from '../../../../needs.ts';
+import { TRACER } from '../../../tracer.ts';
 import { runProject } from '../../hosting/run-project.ts';
 import { TINY_CACHE_YAML } from '../../tiny-cache.ts';
 import { compile } from './record-program.ts';

@@ -1,5 +1,6 @@
 import type { ExecutionContext } from 'ava';
-import { needs, succeeds, TRACER } from '../../../../needs.ts';
+import { needs, succeeds } from '../../../../needs.ts';
+import { TRACER } from '../../../tracer.ts';
 
 type Implementation = (t: ExecutionContext) => void | Promise<void>;
 

@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
-import { temporaryFolder } from './application.ts';
-import { follow } from './follow.ts';
+import { temporaryFolder } from '../../cli/application.ts';
+import { follow } from '../../cli/follow.ts';
 
 test('a run prints a signal among its acts, and a scenario without services refuses it', async (t) => {
   const folder = temporaryFolder(t);

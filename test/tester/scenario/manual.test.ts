@@ -1,11 +1,11 @@
 import test from 'ava';
-import { createFileSchema } from '../../src/runner/open/parse/scenario-file.ts';
-import { MAX_HOST_COUNT } from '../../src/scenario/file/cluster-fields.ts';
-import { createOutline } from '../../src/scenario/file/outline.ts';
-import { TESTER_FIELDS } from '../../src/tester/scenario/file/tester-fields.ts';
-import { readScenarioFile } from '../../src/tester/scenario/read.ts';
-import { blocksIn } from './markdown.ts';
-import { pages, readPage } from './pages.ts';
+import { createFileSchema } from '../../../src/runner/open/parse/scenario-file.ts';
+import { MAX_HOST_COUNT } from '../../../src/scenario/file/cluster-fields.ts';
+import { createOutline } from '../../../src/scenario/file/outline.ts';
+import { TESTER_FIELDS } from '../../../src/tester/scenario/file/tester-fields.ts';
+import { readScenarioFile } from '../../../src/tester/scenario/read.ts';
+import { blocksIn } from '../../docs/markdown.ts';
+import { pages, readPage } from '../../docs/pages.ts';
 
 /** Names with which a scenario, or a part of one, begins; other YAML is a matter of other programs. */
 const outline = createOutline(createFileSchema(MAX_HOST_COUNT, TESTER_FIELDS));

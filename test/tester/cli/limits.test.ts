@@ -1,0 +1,4 @@
+import { declareLimits } from '../../cli/declare-limits.ts';
+import { TESTER_INPUTS } from './oversized-inputs.ts';
+
+declareLimits(TESTER_INPUTS);
