@@ -14,6 +14,9 @@ export interface Suite {
   readonly mostlyWaits?: true;
 }
 
+/** Each has its tests in the folder of its name, which is deleted together with its code. */
+export const PRODUCTS: readonly string[] = ['cluster', 'course', 'tester'];
+
 export const SUITES: readonly Suite[] = [
   {
     name: 'race',
@@ -35,7 +38,7 @@ export const SUITES: readonly Suite[] = [
     batchSize: 16,
   },
   {
-    name: 'store',
+    name: 'live',
     folders: ['cluster/client', 'cluster/controller', 'cluster/server', 'cluster/torture'],
     batchSize: 16,
     mostlyWaits: true,
@@ -68,6 +71,14 @@ export const REAL_SUITES = SUITES.map(({ name }) => name).filter(
 const MAX_QUICK_CPU_MS = 300;
 /** A longer batch could be left to one core at the end. Each further batch loads the simulator, in 2 to 3 s of CPU time. */
 const MAX_BATCH_MS = 200_000;
+
+/** Returns the folders of suites that do not exist, unless their whole product is gone. */
+export function listStaleFolders(exists: (path: string) => boolean): readonly string[] {
+  const deleted = PRODUCTS.filter((product) => !exists(`test/${product}`));
+  return SUITES.flatMap(({ folders }) => folders).filter(
+    (path) => !exists(`test/${path}`) && !deleted.some((product) => path.startsWith(`${product}/`)),
+  );
+}
 
 /** The name of a file decides, as in `follow.cli.test.ts`, or else its folder, or else its cost. */
 export function findSuite(file: string, costs: Costs): Suite {

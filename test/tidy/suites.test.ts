@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
 import { temporaryFolder } from '../cli/application.ts';
-import { findSuite, listBatches, REAL_SUITES } from '../suites.ts';
+import { findSuite, listBatches, listStaleFolders, REAL_SUITES } from '../suites.ts';
 import { readTimes, TIMES_FILE, updateTimes } from '../times.ts';
 import { filesUnder } from './repository.ts';
 
@@ -23,6 +23,14 @@ test('the quick tests begin with the store and its simulator, however long those
   const files = ['test/store/node/core/ring/ring.test.ts', 'test/tester/grade/search/cells.test.ts'];
   const costs = new Map(files.map((file, index) => [file, { cpu: 1, elapsed: 1 + index }]));
   t.deepEqual(listBatches(files, costs), [[files[0]], [files[1]]]);
+});
+
+test('a missing folder of a suite is found, unless its whole product is deleted', (t) => {
+  const listWithout = (folder: string) =>
+    listStaleFolders((path) => !`${path}/`.startsWith(`test/${folder}/`));
+  t.deepEqual(listWithout('tester'), []);
+  t.deepEqual(listWithout('tester/race'), ['tester/race']);
+  t.deepEqual(listWithout('browser'), ['browser']);
 });
 
 test('a file that only computes is slow above 0.3 s of CPU time', (t) => {
