@@ -4,8 +4,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import test from 'ava';
-import { application, temporaryFolder, testcases } from '../../cli/application.ts';
-import { IS_SOAK } from '../../soak.ts';
+import { application, temporaryFolder, testcases } from '../../../cli/application.ts';
+import { IS_SOAK } from '../../../soak.ts';
 
 const KILLS = IS_SOAK ? 25 : 10;
 
