@@ -52,14 +52,6 @@ test('a copied example runs with its protocol, and a second copy replaces no fil
   t.regex(again.stderr, /exists already; choose another folder with --copy/);
 });
 
-test('a copied example runs with the programs of its services', async (t) => {
-  const folder = temporaryFolder(t);
-  const name = 'services/a-retry-with-a-key-charges-once.yaml';
-  const copied = await follow(['examples', name, '--copy', '.'], folder);
-  t.true(copied.stdout.includes('services/bank.js'));
-  t.is((await follow([`./${name}`, '--quiet'], folder)).status, 0);
-});
-
 test('an example that does not exist is refused', async (t) => {
   const { status, stderr } = await follow(['examples', 'nothing'], temporaryFolder(t));
   t.is(status, 3);

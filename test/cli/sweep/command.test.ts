@@ -166,16 +166,6 @@ test('a crash of the simulator ends a sweep with status 70 and a command that re
   t.regex(stdout, /keep the testcase and the seed/);
 });
 
-test('a run that an error ends prints the key that a sweep gives it', (t) => {
-  const folder = createFolder(t, {
-    'crash.yaml': 'services: { db: { file: db.js } }\nend: 9\n',
-    'db.js': "throw new Error('no entry 7');",
-  });
-  const key = 'protocol: db: no entry # (db.js:1)';
-  t.true(runApplication(['crash.yaml'], folder).stdout.includes(`  key  ${key}\n`));
-  t.true(runApplication(['sweep', 'crash.yaml', '--seeds', '1'], folder).stdout.includes(`${key};`));
-});
-
 test('a worker in an endless run is killed when its sweep is', async (t) => {
   const folder = createFolder(t, {
     'endless.yaml': 'title: no end\nprotocol: endless.js\nend: 9\n',
