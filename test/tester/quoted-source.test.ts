@@ -1,5 +1,5 @@
 import test from 'ava';
-import { readPage } from './pages.ts';
+import { readPage } from '../docs/pages.ts';
 
 test('the code that src/tester/README.md quotes is in the files that it names', (t) => {
   const quotes = [...readPage('src/tester/README.md').matchAll(/^\/\/ (\S+\.ts).*\n((?:[^`\n].*\n)+)/gm)];
