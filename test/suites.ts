@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { must } from '../src/base/lib/assert.ts';
+import { isOfDeletedProduct } from './products.ts';
 import type { Cost } from './times.ts';
 
 type Costs = ReadonlyMap<string, Cost>;
@@ -13,9 +14,6 @@ export interface Suite {
   /** Its batches are spread among those of the other suites, which use the cores meanwhile. */
   readonly mostlyWaits?: true;
 }
-
-/** Each has its tests in the folder of its name, which is deleted together with its code. */
-export const PRODUCTS: readonly string[] = ['cluster', 'course', 'tester'];
 
 export const SUITES: readonly Suite[] = [
   {
@@ -74,9 +72,8 @@ const MAX_BATCH_MS = 200_000;
 
 /** Returns the folders of suites that do not exist, unless their whole product is gone. */
 export function listStaleFolders(exists: (path: string) => boolean): readonly string[] {
-  const deleted = PRODUCTS.filter((product) => !exists(`test/${product}`));
-  return SUITES.flatMap(({ folders }) => folders).filter(
-    (path) => !exists(`test/${path}`) && !deleted.some((product) => path.startsWith(`${product}/`)),
+  return SUITES.flatMap(({ folders }) => folders.map((folder) => `test/${folder}`)).filter(
+    (path) => !exists(path) && !isOfDeletedProduct(path, exists),
   );
 }
 

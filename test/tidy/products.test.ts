@@ -1,7 +1,8 @@
 import { posix } from 'node:path';
 import test from 'ava';
 import type ts from 'typescript';
-import { findSuite, PRODUCTS } from '../suites.ts';
+import { findProduct } from '../products.ts';
+import { findSuite } from '../suites.ts';
 import { readTimes, TIMES_FILE } from '../times.ts';
 import { importsOf } from './layers.ts';
 import { parse, sourceOf, sourcesUnder } from './sources.ts';
@@ -17,8 +18,6 @@ const SPANNING = [
   'test/package/',
 ];
 
-const findProduct = (path: string): string | undefined =>
-  PRODUCTS.find((name) => path.split('/')[1] === name);
 const isSpanning = (path: string): boolean => SPANNING.some((start) => path.startsWith(start));
 
 const COSTS = readTimes(TIMES_FILE);

@@ -26,11 +26,10 @@ test('the quick tests begin with the store and its simulator, however long those
 });
 
 test('a missing folder of a suite is found, unless its whole product is deleted', (t) => {
-  const listWithout = (folder: string) =>
-    listStaleFolders((path) => !`${path}/`.startsWith(`test/${folder}/`));
-  t.deepEqual(listWithout('tester'), []);
-  t.deepEqual(listWithout('tester/race'), ['tester/race']);
-  t.deepEqual(listWithout('browser'), ['browser']);
+  const listWithout = (missing: RegExp) => listStaleFolders((path) => !missing.test(path));
+  t.deepEqual(listWithout(/^(src|test)\/tester/), []);
+  t.deepEqual(listWithout(/^test\/tester\/race/), ['test/tester/race']);
+  t.deepEqual(listWithout(/^test\/browser/), ['test/browser']);
 });
 
 test('a file that only computes is slow above 0.3 s of CPU time', (t) => {
