@@ -10,7 +10,7 @@ const bundle = Number.parseInt(process.versions.node, 10) < 26 ? './older-node.c
 export const {
   always,
   eventually,
-  race, // of the tester
+  race, // of the TESTER
   run,
   settles,
   simulate,

@@ -1,6 +1,6 @@
-import TesterReport from '../../tester/web/reported-services.vue';
+import TESTER_REPORT from '../../tester/web/reported-services.vue';
 import { showReport } from '../../web/recorded/show-report.ts';
 
 showReport({
-  services: TesterReport,
+  services: TESTER_REPORT,
 });
