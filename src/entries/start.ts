@@ -15,8 +15,8 @@ else if (plainRun === undefined) load<typeof Main>('orrery.cjs').startCommand(ar
 else if (plainRun.paths.every(isClassicFile))
   load<typeof Classic>('classic.cjs').startClassic(plainRun, args);
 else load<typeof Main>('orrery.cjs').startRun(plainRun, args);
-// When generating code caches at build time, also load the cluster bundle so that it gets one.
-if (process.env['ORRERY_WRITE_CODE_CACHE'] === 'live') load('live.cjs');
+// The build writes the code caches, and so also loads the bundle of the CLUSTER.
+if (process.env['ORRERY_WRITE_CODE_CACHE'] === 'live') load('live.cjs'); // CLUSTER
 
 function load<Exports>(bundle: string): Exports {
   return runBundle(join(__dirname, bundle)) as Exports;

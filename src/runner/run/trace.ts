@@ -4,11 +4,10 @@ import { NODE_WORDING } from '../../sim/trace/format/wording.ts';
 import { formatEvent } from '../../sim/trace/format-event.ts';
 import { formatEventLine } from '../../sim/trace/ndjson.ts';
 import { Recorder, type RecorderOptions } from '../../sim/trace/recorder.ts';
-import type { TraceFormat } from '../../sim/trace/trace-format.ts';
 import { STORE_TRACE_FORMAT } from '../../store/format/trace-format.ts';
 
-/** Only the store has kinds of its own, so its format covers every run. */
-export const TRACE_FORMAT: TraceFormat = STORE_TRACE_FORMAT;
+/** Only the store has kinds of its own, so its format covers every run. `typeof` keeps them in this file's declarations. */
+export const TRACE_FORMAT: typeof STORE_TRACE_FORMAT = STORE_TRACE_FORMAT;
 
 export function createRecorder(options?: RecorderOptions): Recorder {
   return new Recorder(TRACE_FORMAT, options);
