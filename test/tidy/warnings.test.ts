@@ -46,11 +46,10 @@ const REASONS = {
     ["Orrery's own", TOOL],
     ['is older than', TOOL],
   ],
-  'cli/run/run-formatter.ts': [
+  'tester/cli/run/print-tested-run.ts': [
     ['recommendFaults', SCOPE],
     ['listGaps', SCOPE],
   ],
-  'cli/run/run-testcases.ts': [['this run also has', SETTING]],
   'cli/sweep/combinations.ts': [['groupBy(testcases', SETTING]],
   'cli/sweep/sweep.ts': [
     ['the workers of --queue', TOOL],
@@ -147,7 +146,10 @@ const REASONS = {
     ['are sent as they stand', SETTING],
   ],
   'store/classic/conf/vary.ts': [['POINTS_REMARK', SETTING]],
-  'cli/run/run-printer.ts': [['listRemarks', SETTING]],
+  'cli/run/run-printer.ts': [
+    ['listRemarks', SETTING],
+    ['this run also has', SETTING],
+  ],
   'tester/services/native/command-process.ts': [
     [
       'toText(bytes)',
