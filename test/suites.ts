@@ -118,7 +118,8 @@ function splitSuite(suite: Suite, allFiles: readonly string[], costs: Costs): re
   const batches: string[][] = [];
   for (const file of files.filter((one) => !alone.includes(one))) {
     const last = batches.at(-1);
-    const fits = last?.every((other) => isOfTester(other) === isOfTester(file));
+    // The rules of tidy share the parsed sources.
+    const fits = suite.name === 'tidy' || last?.every((other) => isOfTester(other) === isOfTester(file));
     if (last && fits && last.length < suite.batchSize && sumElapsed([...last, file], costs) <= MAX_BATCH_MS)
       last.push(file);
     else batches.push([file]);
