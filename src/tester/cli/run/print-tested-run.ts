@@ -3,13 +3,14 @@ import { toPlainText } from '../../../base/lib/terminal-codes.ts';
 import { writeFile } from '../../../base/os/make-folder.ts';
 import { maskText } from '../../../base/os/secrets.ts';
 import { err } from '../../../cli/output.ts';
+import { copyLogs } from '../../../cli/run/copy-logs.ts';
 import { type FinishedRun, RUN_FORMATTERS } from '../../../cli/run/run-formatter.ts';
 import { createActFormatter, type PrintedRun, RunPrinter } from '../../../cli/run/run-printer.ts';
 import type { RunContext } from '../../../cli/run/run-testcases.ts';
 import { NODE_LOGS, OUTPUT_FILE } from '../../../runner/open/run-folder.ts';
 import type { PlanResult } from '../../../runner/open/run-plan.ts';
 import { runTestcase } from '../../../runner/open/run-testcase.ts';
-import type { Testcase } from '../../../runner/open/testcase.ts';
+import { hasClassicLogs, type Testcase } from '../../../runner/open/testcase.ts';
 import { fitSections } from '../../../runner/report/terminal/fit-sections.ts';
 import type { Played } from '../../../runner/run/improviser.ts';
 import { isService } from '../../../runner/run/scenario-kind.ts';
@@ -56,7 +57,8 @@ export function playAndPrint(testcase: Testcase, context: RunContext): PrintedRu
     result.verdict === 'holds'
       ? [...recommendFaults(scenario), ...listGaps(scenario, result.tested)]
       : adviseOnMemory(scenario, failed, result.tested);
-  const run = { scenario, result, folder, copiedLogs: [], command, notes };
+  const copiedLogs = hasClassicLogs(testcase) ? copyLogs(folder) : [];
+  const run = { scenario, result, folder, copiedLogs, command, notes };
   const hasStory = failed.length > 0 && !quiet && scenario.system !== undefined;
   if (hasStory && isCluster) return printOnOneScreen(testcase, run, [head, heldActs], context);
   print(heldActs);
