@@ -58,6 +58,13 @@ test('a body is read through chunks and compression, after an interim response',
   t.is(parseMessage(`${head}\r\n\r\n${chunks.join('')}`).body, 'café');
 });
 
+test('messages with an invalid head differ by their bytes, and an interim response alone has no status', (t) => {
+  const parse = (body: string) => parseMessage(`HTTP/1.1 200 OK\r\nno colon\r\n\r\n${body}`);
+  t.notDeepEqual(parse('a'), parse('b'));
+  t.is(parse('a').firstLine, 'HTTP/1.1 200 OK');
+  t.is(parseMessage('HTTP/1.1 100 Continue\r\n\r\n').firstLine, '');
+});
+
 test('a mail in Base64 is compared by its text', (t) => {
   const mail = 'Content-Transfer-Encoding: base64\r\nSubject: Hi\r\n\r\nWW91ciBj\r\nb2RlOiA3\r\n.';
   const exchange = {
