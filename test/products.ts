@@ -1,5 +1,5 @@
 /** Each has a folder in `src` and one in `test`, which can be deleted together. */
-const PRODUCTS = ['cluster', 'course', 'tester'];
+export const PRODUCTS = ['cluster', 'course', 'tester'];
 
 /** @param path from the top of the repository */
 export function findProduct(path: string): string | undefined {

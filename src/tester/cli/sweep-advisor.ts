@@ -3,7 +3,7 @@ import { listBaselineRemarks } from '../plan/baseline.ts';
 import { listSettingRemarks } from '../scenario/setting-remarks.ts';
 import { adviseOnFaults } from '../services/report/baseline.ts';
 import { listGaps, recommendFaults, recommendRounds } from '../services/report/gaps.ts';
-import { adviseOnSweptFinding } from './format-passed-finding.ts';
+import { adviseOnSweptFinding } from './finding-advice.ts';
 
 export const SWEEP_ADVISOR: SweepAdvisor = {
   listRemarks: (scenario) => [

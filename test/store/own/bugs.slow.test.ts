@@ -2,6 +2,7 @@
 
 import test from 'ava';
 import { IS_SOAK } from '../../soak.ts';
+import { STALE } from '../../tester/grade/search/mock-grading.ts';
 import {
   CONCURRENT,
   DELETED,
@@ -18,7 +19,6 @@ import {
   OTHER_HASH,
   open,
   RANDOM,
-  STALE,
   writeNode,
 } from './edited-node.ts';
 

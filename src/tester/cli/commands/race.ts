@@ -11,6 +11,8 @@ import {
   textFlagWithDefault,
 } from '../../../cli/flags.ts';
 import { parseSeed, parseWorkerCount } from '../../../cli/parse-number.ts';
+import { openLoader } from '../../../cli/product.ts';
+import { locateTestcase } from '../../../runner/open/examples.ts';
 import type { RaceDepth } from '../../race/strategies/strategy.ts';
 
 export const raceCommand = defineCommand({
@@ -42,7 +44,7 @@ export const raceCommand = defineCommand({
           ['race --quick --junit race.xml', 'run a shorter search, for CI'],
         ),
       ),
-  run: async ({ testcase, quick, thorough, time, workers, seed, out, ...flags }) => {
+  run: async ({ testcase, quick, thorough, time, workers, seed, out, ...flags }, products) => {
     if (quick && thorough) throw badUsage('give either --quick or --thorough');
     const depth: RaceDepth = thorough ? 'thorough' : 'default';
     const options = {
@@ -53,7 +55,7 @@ export const raceCommand = defineCommand({
       seed: seed === undefined ? undefined : parseSeed(seed),
       outFolder: out,
     };
-    const { raceFile } = await import('../race/race.ts');
-    return raceFile(testcase, options);
+    const { race } = await import('../race/race.ts');
+    return race((await openLoader(products)).loadTestcase(locateTestcase(testcase)), options);
   },
 });

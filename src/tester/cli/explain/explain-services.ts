@@ -38,7 +38,6 @@ import {
   runAndWriteServicesReport,
   writeServicesReport,
 } from '../../services/report/write-services-report.ts';
-import { formatPassedFinding } from '../format-passed-finding.ts';
 import { formatSaveCommand } from '../replay/find-step.ts';
 import { explainCluster, type FailedRun, type ToldRun } from './explain-cluster.ts';
 import { formatExitStack } from './print-stacks.ts';
@@ -71,10 +70,7 @@ function explainAndWriteReport(opened: OpenedRun, options: ExplainOptions, paint
     InternalError.guard(command, () =>
       printExplanation(file, { recording, row: chosen, witness }, options, paint),
     );
-  if (explanation === undefined) {
-    out.lines(formatNoFailure(original, options));
-    if (original.judged.met !== 'no') out.lines(formatPassedFinding(file, scenario, original.digest));
-  }
+  if (explanation === undefined) out.lines(formatNoFailure(opened, original, options));
   const {
     recording: told = recording,
     row = chosen,

@@ -3,12 +3,10 @@ import { checkOutputFile } from '../../../base/os/output-file.ts';
 import { choosePaint } from '../../../cli/paint.ts';
 import { EXIT_BY_SEARCH_VERDICT, SearchConsole, type SearchFlags } from '../../../cli/search-console.ts';
 import { formatJson } from '../../../runner/drive/result-files.ts';
-import { locateTestcase } from '../../../runner/open/examples.ts';
 import type { Testcase } from '../../../runner/open/testcase.ts';
 import { formatHeadline } from '../../../runner/report/terminal/run.ts';
 import { ACCEPTED_FILE } from '../../../runner/search/accepted/accepted-file.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
-import { loadTestcase } from '../../load.ts';
 import type { RaceFinding } from '../../race/finding.ts';
 import { searchRaces } from '../../race/race-search.ts';
 import { formatRaceFinding, formatRaceSummary } from '../../race/report/race.ts';
@@ -23,12 +21,8 @@ export interface RaceFlags extends SearchFlags {
 
 const LOG_INTERVAL_MS = 15_000;
 
-export function raceFile(path: string, flags: RaceFlags): Promise<ExitStatus> {
-  return race(loadTestcase(locateTestcase(path)), flags);
-}
-
 /** Implements the command `race`, and the run of a scenario that has the field `race`. */
-async function race(
+export async function race(
   testcase: Testcase,
   flags: RaceFlags,
   terminal = new SearchConsole(flags),

@@ -14,7 +14,7 @@ import type { ServicesStory } from '../../services/explain/tell-services.ts';
 import { createOutputFilter } from '../../services/explain/trail/quote-hosts.ts';
 import { isOfCluster } from '../../services/explain/trail/tell-cluster.ts';
 import { formatEvidence, formatServicesStory } from '../../services/report/format-story.ts';
-import { formatChangedFinding } from '../format-passed-finding.ts';
+import { formatChangedFinding } from '../finding-advice.ts';
 import { formatSaveCommand } from '../replay/find-step.ts';
 
 export interface FailureText {

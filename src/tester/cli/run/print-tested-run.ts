@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { toPlainText } from '../../../base/lib/terminal-codes.ts';
 import { writeFile } from '../../../base/os/make-folder.ts';
 import { maskText } from '../../../base/os/secrets.ts';
+import { formatPassedFinding } from '../../../cli/format-passed-finding.ts';
 import { err } from '../../../cli/output.ts';
 import { copyLogs } from '../../../cli/run/copy-logs.ts';
 import { type FinishedRun, RUN_FORMATTERS } from '../../../cli/run/run-formatter.ts';
@@ -20,7 +21,6 @@ import { findScripts } from '../../plan/scenario.ts';
 import { adviseOnMemory, formatBaseline } from '../../services/report/baseline.ts';
 import { listGaps, recommendFaults } from '../../services/report/gaps.ts';
 import { rescueLogs } from '../../services/report/rescue-logs.ts';
-import { formatPassedFinding } from '../format-passed-finding.ts';
 import { formatFailedRun } from './format-failed-run.ts';
 import { RunProgress } from './run-progress.ts';
 
