@@ -10,7 +10,7 @@ import { findCode } from '../runner/run/scenario-kind.ts';
 import { listSkippedSetUps } from '../runner/run/skipped-set-ups.ts';
 import { dropSnapshots } from '../runner/run/snapshots.ts';
 import { SwarmRandom } from '../scenario/faults/draw/swarm-random.ts';
-import { type Scenario as InternalScenario, runsBuiltInStore } from '../scenario/scenario.ts';
+import type { Scenario as InternalScenario } from '../scenario/scenario.ts';
 import type { SimulationOptions } from '../sim/world/simulation-options.ts';
 import { findTestGoals } from './assertions.ts';
 import { openScenario } from './open.ts';
@@ -104,7 +104,8 @@ export async function simulateSeeds(
   // The expected checkers that have had nothing to check so far.
   const idleCheckers = new Set(Object.keys(options.expect ?? {}));
   let runs = 0;
-  const build = (seed: number): InternalScenario => withoutUnusedParts(testcase.build(seed));
+  // The test function replaces the workload.
+  const build = (seed: number): InternalScenario => ({ ...testcase.build(seed), workload: undefined });
   const runAndCheck = async (
     scenario: InternalScenario,
     reproduce: string,
@@ -236,12 +237,6 @@ function drawStartTick({ seed, acts, endTick }: InternalScenario): number {
   if (seed % 2 === 1 || faultTicks.length === 0) return 0;
   const random = new SwarmRandom(seed).forPart('test');
   return random.pick('fault', faultTicks) - random.integer('lead', { min: 0, max: MAX_LEAD_TICKS });
-}
-
-/** Drops the workload, which the test function replaces, and the store's settings if no store runs. */
-function withoutUnusedParts(scenario: InternalScenario): InternalScenario {
-  const settings = runsBuiltInStore(scenario) ? scenario.settings : {};
-  return { ...scenario, settings, workload: undefined };
 }
 
 /** Converts a recorded run to a scenario object that reproduces it without the test function. */

@@ -40,7 +40,8 @@ export function planScenario(written: ScenarioFile, file: ScenarioFile, seed: nu
     seed,
     ...(file.date && { date: file.date }),
     profile: file.profile,
-    settings: mergeSettings(file),
+    // A swarm draws settings for any hosts, but only the store has them.
+    settings: file.protocol === undefined ? mergeSettings(file) : {},
     ...(file.swarm && !system && { statedSettings: Object.keys(mergeSettings(written)) }),
     hosts: system?.hosts ?? planHosts(file),
     ...planProtocol(file),

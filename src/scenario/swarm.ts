@@ -5,6 +5,7 @@ import { getLargerQuorum } from '../base/model/quorums.ts';
 import type { LatencyShape } from '../sim/acts/latency-shape.ts';
 import { findRefusal } from './check/fault-refusals.ts';
 import { getSwarmHealTick } from './expand/schedule.ts';
+import { PROTOCOL_CHECKERS } from './expectation.ts';
 import type { SwarmTargets } from './faults/draw/fault-generator.ts';
 import { SwarmRandom } from './faults/draw/swarm-random.ts';
 import type { FaultEntry } from './faults/entry-types.ts';
@@ -63,7 +64,11 @@ export function randomizeSwarm(
       network: { ...drawNetwork(swarm, random), ...(file.network.loss && { loss: file.network.loss }) },
     }),
     ...(isRandom('workload') && { workload: drawWorkload(file, swarm, random) }),
-    ...(isRandom('expect') && { expect: DEFAULT_EXPECTATIONS }),
+    ...(isRandom('expect') && {
+      expect: DEFAULT_EXPECTATIONS.filter(
+        ({ checker }) => !file.protocol || PROTOCOL_CHECKERS.includes(checker),
+      ),
+    }),
   };
   const drawn = addOwnFaults?.(completeFile);
   if (drawn !== undefined) return drawn;

@@ -3,6 +3,7 @@ import { parseScenario } from '../../src/runner/open/parse/scenario-file.ts';
 import { buildScenario } from '../../src/scenario/build.ts';
 import type { Scenario } from '../../src/scenario/scenario.ts';
 import { assertSame } from './assert-same.ts';
+import { readBack } from './read-back.ts';
 
 const SEEDS = Array.from({ length: 100 }, (_, seed) => seed);
 
@@ -128,5 +129,17 @@ test('the acts of a flapping partition have numbers of their own', (t) => {
   for (let seed = 0; seed < 600; seed += 1) {
     const numbers = draw(seed).acts.map(({ number }) => number);
     t.is(new Set(numbers).size, numbers.length, `seed ${seed}`);
+  }
+});
+
+test('a swarm of a custom protocol gets nothing that only the store has, and so can be written as a file', (t) => {
+  const draw = drawer('protocol: node.ts\nswarm: { faults: [crash, loss] }');
+  for (const seed of [1, 2, 3]) {
+    const scenario = draw(seed);
+    t.deepEqual(
+      scenario.expectations.map(({ checker }) => checker),
+      ['no-fabricated-value', 'one-outcome'],
+    );
+    assertSame(t, readBack(scenario), scenario);
   }
 });
