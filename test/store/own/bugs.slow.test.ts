@@ -2,7 +2,6 @@
 
 import test from 'ava';
 import { IS_SOAK } from '../../soak.ts';
-import { STALE } from '../../tester/grade/search/mock-grading.ts';
 import {
   CONCURRENT,
   DELETED,
@@ -19,6 +18,7 @@ import {
   OTHER_HASH,
   open,
   RANDOM,
+  STALE,
   writeNode,
 } from './edited-node.ts';
 
