@@ -49,7 +49,13 @@ export const coverageFlag = switchFlag('report service code that never ran');
 export const allowLostKeysFlag = switchFlag('allow a .conf file with --loss or --set to lose keys');
 export const lossFlag = textFlag('message loss rate of a .conf file, such as 0.1');
 export const protocolFlag = textFlag('your own node, or a solution of the course');
-export const setFlag = textFlag('change a setting of the store: NAME=VALUE');
+
+/** The flags of a command that makes one run, which `parseVariation` parses. */
+export const variationFlags = {
+  protocol: protocolFlag,
+  loss: lossFlag,
+  set: textFlag('change a setting of the store: NAME=VALUE'),
+};
 
 /** The default for `--out`, the output folder of runs. */
 export const DEFAULT_OUT = 'out';

@@ -11,6 +11,7 @@ const MAX_COMBINATIONS = 200;
 
 /** yargs makes a list of a repeated flag. */
 type SetFlags = string | readonly string[] | undefined;
+type RunVariation = Required<Pick<Variation, 'loss' | 'set' | 'protocol'>>;
 
 /** Returns the text after the `=` of each flag, or undefined if there is no flag. */
 export function parseSetFlags(flags: SetFlags): StatedValues | undefined {
@@ -31,18 +32,14 @@ export function parseSetFlags(flags: SetFlags): StatedValues | undefined {
 }
 
 /** Parses the flags of a command that makes one run. */
-export function parseVariation(
-  loss: string | undefined,
-  flags: SetFlags,
-  protocol: string | undefined,
-): Variation {
-  const set = parseSetFlags(flags);
+export function parseVariation(flags: Omit<RunVariation, 'set'> & { readonly set: SetFlags }): RunVariation {
+  const set = parseSetFlags(flags.set);
   for (const [name, text] of Object.entries(set ?? {}))
     if (text.includes(','))
       throw badUsage(
         `--set ${name}=${text} has several values; give one, or compare them with the command sweep`,
       );
-  return { loss, set, protocol: parseProtocolFlag(protocol) };
+  return { loss: flags.loss, set, protocol: parseProtocolFlag(flags.protocol) };
 }
 
 /** Like a testcase, the file may be one of the examples. */

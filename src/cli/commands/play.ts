@@ -1,13 +1,5 @@
 import { parseInteger } from '../../base/os/parse-number.ts';
-import {
-  defineCommand,
-  formatExamples,
-  lossFlag,
-  protocolFlag,
-  setFlag,
-  textFlag,
-  textFlagWithDefault,
-} from '../flags.ts';
+import { defineCommand, formatExamples, textFlag, textFlagWithDefault, variationFlags } from '../flags.ts';
 import { parseSeed } from '../parse-number.ts';
 import { parseVariation } from '../parse-set.ts';
 import { parseChanges } from '../play/parse-changes.ts';
@@ -23,9 +15,7 @@ export const playCommand = defineCommand({
     parser
       .positional('run', { type: 'string', describe: 'testcase file, or folder of a run' })
       .option('seed', textFlag('random seed', 'seed of the run or testcase'))
-      .option('protocol', protocolFlag)
-      .option('loss', lossFlag)
-      .option('set', setFlag)
+      .options(variationFlags)
       .option('change', textFlag('fault to add to the run, as JSON, or a list of them'))
       .option('port', textFlagWithDefault('port of the page on 127.0.0.1; 0: any free port', '0'))
       .epilogue(
@@ -35,9 +25,9 @@ export const playCommand = defineCommand({
           ['play out/read/1', 'watch a saved run, and check that it reproduces'],
         ),
       ),
-  run: async ({ run, seed, loss, set, protocol, change, port }, products) => {
+  run: async ({ run, seed, change, port, ...others }, products) => {
     const options = {
-      ...parseVariation(loss, set, protocol),
+      ...parseVariation(others),
       seed: seed === undefined ? undefined : parseSeed(seed),
       changes: change === undefined ? [] : parseChanges(change),
       port: parseInteger(port, '--port', 0, MAX_PORT),

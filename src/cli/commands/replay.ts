@@ -1,14 +1,6 @@
 import { parseInteger } from '../../base/os/parse-number.ts';
 import { badUsage } from '../../base/os/user-error.ts';
-import {
-  defineCommand,
-  formatExamples,
-  lossFlag,
-  protocolFlag,
-  setFlag,
-  textFlag,
-  textFlagWithDefault,
-} from '../flags.ts';
+import { defineCommand, formatExamples, textFlag, textFlagWithDefault, variationFlags } from '../flags.ts';
 import { parseSeed } from '../parse-number.ts';
 import { parseVariation } from '../parse-set.ts';
 import { askProducts, claimRun } from '../product.ts';
@@ -27,9 +19,7 @@ export const replayCommand = defineCommand({
         describe: 'folder of a run, testcase file, or flight record (.rec)',
       })
       .option('seed', textFlag('random seed', 'seed of the run or testcase'))
-      .option('protocol', protocolFlag)
-      .option('loss', lossFlag)
-      .option('set', setFlag)
+      .options(variationFlags)
       .option('from', textFlagWithDefault('first tick to show', '0'))
       .option('until', textFlag('last tick to show', 'end of the run'))
       .option('node', textFlag('show only this node or host, such as n3 or shop1, and its final state'))
@@ -47,14 +37,14 @@ export const replayCommand = defineCommand({
           ['replay n3.1.rec --node n3', 'replay what a real node recorded'],
         ),
       ),
-  run: async ({ run, seed, loss, set, protocol, from, until, kind, step, ...others }, products) => {
+  run: async ({ run, seed, from, until, kind, step, ...others }, products) => {
     if (run === undefined)
       throw badUsage('missing argument: the folder of a run, a testcase file, or a flight record');
     const parseTick = (text: string, flag: string) => parseInteger(text, flag, 0, Number.MAX_SAFE_INTEGER);
     const options = {
       ...others,
       target: run,
-      ...parseVariation(loss, set, protocol),
+      ...parseVariation(others),
       seed: seed === undefined ? undefined : parseSeed(seed),
       from: parseTick(from, '--from'),
       until: until === undefined ? undefined : parseTick(until, '--until'),

@@ -6,13 +6,11 @@ import {
   DEFAULT_OUT,
   defineCommand,
   formatExamples,
-  lossFlag,
-  protocolFlag,
-  setFlag,
   snapshotFlag,
   switchFlag,
   textFlag,
   textFlagWithDefault,
+  variationFlags,
 } from '../flags.ts';
 import { parseSeed } from '../parse-number.ts';
 import { parseVariation } from '../parse-set.ts';
@@ -30,9 +28,7 @@ export const runCommand = defineCommand({
         describe: 'testcase files, or folders of them',
       })
       .option('seed', textFlag('random seed, 0 to 2^53 - 1', `the file's or ${DEFAULT_SEED}`))
-      .option('protocol', protocolFlag)
-      .option('loss', lossFlag)
-      .option('set', setFlag)
+      .options(variationFlags)
       // The first page must fit one screen. A run that loses keys names this flag, and so does the help of `sweep`.
       .option('allow-lost-keys', { ...allowLostKeysFlag, hidden: true })
       .option('out', textFlagWithDefault('output folder for <testcase>/<seed>/', DEFAULT_OUT))
@@ -44,14 +40,14 @@ export const runCommand = defineCommand({
       .option('debug', { ...textFlag('open a solution in gdb or lldb: network or framework'), hidden: true })
       .option('live', switchFlag('compare with real processes'))
       .epilogue(formatExamples(['testcases/read.conf', 'run one testcase, or all in a folder'])),
-  run: async ({ testcases = [], seed, loss, set, protocol, out, ...others }, products) => {
+  run: async ({ testcases = [], seed, out, ...others }, products) => {
     if (testcases.length === 0)
       throw badUsage(`missing argument: testcase files, or folders of them\n${formatFirstSteps()}`);
     const flags = {
       ...others,
       paths: testcases,
       seed: seed === undefined ? undefined : parseSeed(seed),
-      ...parseVariation(loss, set, protocol),
+      ...parseVariation(others),
       outFolder: out,
     };
     const status = await askProducts(products, ({ run }) => run?.(flags, products));

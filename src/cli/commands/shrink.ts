@@ -4,12 +4,10 @@ import { CHECKER_NAMES } from '../../scenario/expectation.ts';
 import {
   defineCommand,
   formatExamples,
-  lossFlag,
-  protocolFlag,
-  setFlag,
   snapshotFlag,
   textFlag,
   textFlagWithDefault,
+  variationFlags,
 } from '../flags.ts';
 import { parseSeed } from '../parse-number.ts';
 import { parseVariation } from '../parse-set.ts';
@@ -25,9 +23,7 @@ export const shrinkCommand = defineCommand({
     parser
       .positional('run', { type: 'string', describe: 'folder of a run that failed, or a testcase file' })
       .option('seed', textFlag('random seed of the failing run', 'seed of the run or testcase'))
-      .option('protocol', protocolFlag)
-      .option('loss', lossFlag)
-      .option('set', setFlag)
+      .options(variationFlags)
       .option('out', textFlag('file to write', 'in testcases/regression/'))
       .option('checker', textFlag('checker that must keep failing', 'the first that fails'))
       .option('runs', textFlagWithDefault('maximum number of runs', '5000'))
@@ -42,13 +38,13 @@ export const shrinkCommand = defineCommand({
           ['shrink storm.yaml --seed 17 --out small.yaml', 'do the same for a testcase and a seed'],
         ),
       ),
-  run: async ({ run, seed, loss, set, protocol, out, checker, runs, time }, products) => {
+  run: async ({ run, seed, out, checker, runs, time, ...others }, products) => {
     if (run === undefined) throw badUsage('missing argument: the folder of a run, or a testcase file');
     if (checker !== undefined && !CHECKER_NAMES.some((checkerName) => checkerName === checker))
       throw badUsage(`--checker is '${checker}'; allowed: ${CHECKER_NAMES.join(', ')}`);
     const options = {
       target: run,
-      ...parseVariation(loss, set, protocol),
+      ...parseVariation(others),
       outFile: out,
       checker,
       seed: seed === undefined ? undefined : parseSeed(seed),

@@ -2,7 +2,7 @@ import { parseInteger } from '../../base/os/parse-number.ts';
 import { badUsage } from '../../base/os/user-error.ts';
 import { locateTestcase } from '../../runner/open/examples.ts';
 import { DEFAULT_SEED } from '../../runner/open/parse/testcase.ts';
-import { defineCommand, formatExamples, lossFlag, protocolFlag, setFlag, textFlag } from '../flags.ts';
+import { defineCommand, formatExamples, textFlag, variationFlags } from '../flags.ts';
 import { parseSeed } from '../parse-number.ts';
 import { parseVariation } from '../parse-set.ts';
 import { openLoader } from '../product.ts';
@@ -15,17 +15,15 @@ export const verifyCommand = defineCommand({
     parser
       .positional('testcase', { type: 'string', describe: 'testcase file' })
       .option('seed', textFlag('random seed', `seed of the testcase, or ${DEFAULT_SEED}`))
-      .option('protocol', protocolFlag)
-      .option('loss', lossFlag)
-      .option('set', setFlag)
+      .options(variationFlags)
       .epilogue(
         formatExamples(['verify testcases/read.conf --seed 7', 'show that a run can be reproduced exactly']),
       ),
-  run: async ({ testcase, seed, loss, set, protocol, color }, products) => {
+  run: async ({ testcase, seed, color, ...others }, products) => {
     if (testcase === undefined) throw badUsage('missing argument: a testcase file');
     const seedNumber = seed === undefined ? undefined : parseSeed(seed);
     const { verify } = await import('../verify/verify.ts');
-    const [file, flags] = [locateTestcase(testcase), parseVariation(loss, set, protocol)];
+    const [file, flags] = [locateTestcase(testcase), parseVariation(others)];
     return verify((await openLoader(products)).loadTestcase(file, flags), seedNumber, color);
   },
 });
@@ -41,15 +39,13 @@ export const observeRunCommand = defineCommand({
     parser
       .positional('testcase', { type: 'string', describe: 'testcase file' })
       .option('seed', { type: 'string', demandOption: true, describe: 'random seed' })
-      .option('protocol', protocolFlag)
-      .option('loss', lossFlag)
-      .option('set', setFlag)
+      .options(variationFlags)
       .option('from', { type: 'string', describe: 'number of events to skip' })
       .option('to', { type: 'string', describe: 'number of the last event to show' })
       .epilogue(
         formatExamples(['witness testcases/read.conf --seed 7', 'print the digests of a run as JSON']),
       ),
-  run: async ({ testcase, seed, loss, set, protocol, from, to }, products) => {
+  run: async ({ testcase, seed, from, to, ...others }, products) => {
     if (testcase === undefined) throw badUsage('missing argument: a testcase file');
     const { printObservedRun } = await import('../verify/observe-run.ts');
     const parseEventIndex = (text: string, flag: string) =>
@@ -59,10 +55,6 @@ export const observeRunCommand = defineCommand({
         ? undefined
         : { from: parseEventIndex(from, '--from'), to: parseEventIndex(to, '--to') };
     const { loadTestcase } = await openLoader(products);
-    return printObservedRun(
-      loadTestcase(testcase, parseVariation(loss, set, protocol)),
-      parseSeed(seed),
-      eventRange,
-    );
+    return printObservedRun(loadTestcase(testcase, parseVariation(others)), parseSeed(seed), eventRange);
   },
 });

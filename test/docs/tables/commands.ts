@@ -116,6 +116,10 @@ function read(declaration: Declaration, parent: string | undefined): Command {
       flags.set(name, { name: `--${name}`, options });
       return line;
     },
+    options: (all: Readonly<Record<string, Options>>) => {
+      for (const [name, options] of Object.entries(all)) flags.set(name, { name: `--${name}`, options });
+      return line;
+    },
     example: (words: string, about: string) => {
       examples.push([ours(words, program), ours(about)]);
       return line;
