@@ -1,5 +1,6 @@
+import { ISOLATION_LEVELS, type IsolationLevel } from '../base/model/guarantees.ts';
 import { badUsage } from '../base/os/user-error.ts';
-import { ISOLATION_LEVELS, type IsolationLevel, includesLevel } from '../check/models/isolation.ts';
+import { includesLevel } from '../check/models/isolation.ts';
 
 /** Parses `--consistency-models`, a list of isolation levels. Returns the one that includes all others. */
 export function parseConsistencyModels(text: string): IsolationLevel {

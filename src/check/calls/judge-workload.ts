@@ -1,10 +1,10 @@
 import { must } from '../../base/lib/assert.ts';
 import type { Json } from '../../base/lib/json.ts';
 import { formatCount } from '../../base/lib/words.ts';
+import type { IsolationLevel } from '../../base/model/guarantees.ts';
 import { HistoryError } from '../history/history-error.ts';
 import { judgeModel, type ModelName } from '../judge-model.ts';
 import type { Budget } from '../linearizable/round-robin.ts';
-import type { IsolationLevel } from '../models/isolation.ts';
 import type { ClientOperation } from '../operation.ts';
 import type { Judgement, TraceWitness } from '../trace/witness.ts';
 import { broken, type Verdict, vacuous } from '../verdict.ts';

@@ -1,5 +1,7 @@
 /** Lists the consistency models that a scenario can claim, and checks a history against one of them. */
+
 import type { Json } from '../../base/lib/json.ts';
+import { CONSISTENCY_MODELS, type ConsistencyModel } from '../../base/model/guarantees.ts';
 import type { History } from '../history/history.ts';
 import { partitionByKey, partitionHistory } from '../history/partition.ts';
 import { checkLinearizable, searchLinearizable } from '../linearizable/check.ts';
@@ -12,19 +14,6 @@ import { checkConvergent } from './convergent.ts';
 import { buildKeyHistory, type KeyHistory } from './key-history.ts';
 import { checkRegular } from './regular.ts';
 import { checkSession } from './session.ts';
-
-/** The models as scenarios spell them, strongest first. `regular` and `k-atomic` are incomparable. */
-export const CONSISTENCY_MODELS = [
-  'linearizable',
-  'regular',
-  'k-atomic',
-  'monotonic reads and read your writes',
-  'monotonic reads',
-  'read your writes',
-  'convergent',
-] as const;
-
-export type ConsistencyModel = (typeof CONSISTENCY_MODELS)[number];
 
 /** A model that `checkModel` accepts: any except the combination of the two session guarantees. */
 export type SingleModel = Exclude<ConsistencyModel, 'monotonic reads and read your writes'>;

@@ -2,7 +2,9 @@
  * Finds the strongest consistency model that each key satisfies. Reports use this to show how far a failed
  * history is from linearizable.
  */
+
 import type { Json } from '../../base/lib/json.ts';
+import { CONSISTENCY_MODELS, type ConsistencyModel } from '../../base/model/guarantees.ts';
 import type { History } from '../history/history.ts';
 import { partitionHistory } from '../history/partition.ts';
 import { type Budget, defaultBudget, searchRoundRobin } from '../linearizable/round-robin.ts';
@@ -10,7 +12,6 @@ import { createSubHistory } from '../linearizable/sub-history.ts';
 import { removeUnreadOpenWrites } from '../linearizable/unread-writes.ts';
 import { ZoneChecker } from '../linearizable/zones.ts';
 import { createKAtomicRegister } from '../specification/k-atomic.ts';
-import { CONSISTENCY_MODELS, type ConsistencyModel } from './check-model.ts';
 import { checkConvergent } from './convergent.ts';
 import { buildKeyHistory, type KeyHistory } from './key-history.ts';
 import { checkRegular } from './regular.ts';

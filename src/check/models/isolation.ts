@@ -4,6 +4,8 @@
  * Daudjee and Salem, ICDE 2004 and VLDB 2006 (the strong levels).
  */
 
+import type { IsolationLevel } from '../../base/model/guarantees.ts';
+
 /** The levels that form a chain, weakest first. Each forbids everything that the previous ones forbid. */
 export const LEVEL_CHAIN = [
   'read-uncommitted',
@@ -13,22 +15,6 @@ export const LEVEL_CHAIN = [
   'serializable',
   'strict-serializable',
 ] as const;
-
-export const ISOLATION_LEVELS = [
-  'read-uncommitted',
-  'read-committed',
-  'monotonic-atomic-view',
-  'snapshot-isolation',
-  'strong-session-snapshot-isolation',
-  'strong-snapshot-isolation',
-  'repeatable-read',
-  'serializable',
-  'strong-session-serializable',
-  'strong-serializable',
-  'strict-serializable',
-] as const;
-
-export type IsolationLevel = (typeof ISOLATION_LEVELS)[number];
 
 /** What else the order of the transactions must respect, weakest first. */
 const CLIENT_ORDERS = ['nothing', 'sessions', 'real-time'] as const;

@@ -1,8 +1,9 @@
 /** The interface of all models. A model is an object type, such as a lock or a queue, plus its checker. */
+
 import type { Json } from '../../base/lib/json.ts';
+import type { IsolationLevel } from '../../base/model/guarantees.ts';
 import type { Budget } from '../linearizable/round-robin.ts';
 import type { ClientOperation } from '../operation.ts';
-import type { IsolationLevel } from './isolation.ts';
 
 /** The operations on one object (one key), in call order. Each operation's `f` is its verb. */
 export type ObjectHistory = readonly ClientOperation[];

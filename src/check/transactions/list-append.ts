@@ -1,5 +1,6 @@
 import { isList, type Json } from '../../base/lib/json.ts';
-import { type IsolationLevel, includesLevel } from '../models/isolation.ts';
+import type { IsolationLevel } from '../../base/model/guarantees.ts';
+import { includesLevel } from '../models/isolation.ts';
 import type { ModelOptions, ModelVerdict, ObjectHistory, ObjectModel } from '../models/object-model.ts';
 import { judgeEach } from '../models/verdicts.ts';
 import { collectLists } from './appended-list.ts';

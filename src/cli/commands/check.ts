@@ -1,8 +1,8 @@
 import { type Json, tryParseJson } from '../../base/lib/json.ts';
 import { requireShallow } from '../../base/lib/limits.ts';
+import { ISOLATION_LEVELS } from '../../base/model/guarantees.ts';
 import { badUsage, withinLimits } from '../../base/os/user-error.ts';
 import type { ModelName } from '../../check/judge-model.ts';
-import { ISOLATION_LEVELS } from '../../check/models/isolation.ts';
 import { STANDARD_INPUT } from '../arguments.ts';
 import { defineCommand, formatExamples, switchFlag, textFlag } from '../flags.ts';
 import { parseConsistencyModels } from '../parse-levels.ts';

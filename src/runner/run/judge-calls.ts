@@ -2,9 +2,9 @@
 
 import type { Ratio } from '../../base/lib/ratio.ts';
 import { formatCount } from '../../base/lib/words.ts';
+import { ISOLATION_LEVELS } from '../../base/model/guarantees.ts';
 import { type CallRecord, readCalls } from '../../check/calls/call-history.ts';
 import { judgeWorkload } from '../../check/calls/judge-workload.ts';
-import { ISOLATION_LEVELS } from '../../check/models/isolation.ts';
 import type { TraceIndex } from '../../check/trace/trace-index.ts';
 import type { Judgement } from '../../check/trace/witness.ts';
 import { broken, holds, vacuous } from '../../check/verdict.ts';

@@ -1,10 +1,11 @@
 /** The `register` checker: tests the client history of each key against a consistency model. */
 
 import { formatCount } from '../../base/lib/words.ts';
+import { CONSISTENCY_MODELS, type ConsistencyModel } from '../../base/model/guarantees.ts';
 import type { Key } from '../../base/model/ids.ts';
 import type { Level, Operation } from '../../base/model/operation.ts';
-import type { ConsistencyModel, SingleModel } from '../../check/consistency/check-model.ts';
-import { CONSISTENCY_MODELS, checkModel, SINGLE_MODELS } from '../../check/consistency/check-model.ts';
+import type { SingleModel } from '../../check/consistency/check-model.ts';
+import { checkModel, SINGLE_MODELS } from '../../check/consistency/check-model.ts';
 import { findConsistencyByKey } from '../../check/consistency/consistency-by-key.ts';
 import { outcomeCode } from '../../check/history/history.ts';
 import { isBlindWrite } from '../../check/history/verb.ts';

@@ -2,6 +2,7 @@
 
 import * as v from 'valibot';
 import { joinWithOr } from '../../base/lib/words.ts';
+import { CONSISTENCY_MODELS, ISOLATION_LEVELS } from '../../base/model/guarantees.ts';
 import { CHECKER_NAMES, type Expectation, RECOVERY_CHECKERS, UNCHECKED } from '../expectation.ts';
 import { parseShare } from '../fields/exact-ratio.ts';
 import { describeIssue, isMap, type Json, type ValueDescription } from '../fields/schema-builders.ts';
@@ -12,31 +13,7 @@ export const VERDICTS = ['holds', 'broken'];
  * Extra values for the `register` checker: the consistency model that must hold, or `promised` for whatever
  * the configured consistency level guarantees.
  */
-const REGISTER_EXPECTATIONS = [
-  'promised',
-  'linearizable',
-  'regular',
-  'k-atomic',
-  'monotonic reads and read your writes',
-  'monotonic reads',
-  'read your writes',
-  'convergent',
-];
-
-/** Extra values for the transaction checkers. The default is `strict-serializable`. */
-export const ISOLATION_LEVELS = [
-  'read-uncommitted',
-  'read-committed',
-  'monotonic-atomic-view',
-  'snapshot-isolation',
-  'strong-session-snapshot-isolation',
-  'strong-snapshot-isolation',
-  'repeatable-read',
-  'serializable',
-  'strong-session-serializable',
-  'strong-serializable',
-  'strict-serializable',
-];
+const REGISTER_EXPECTATIONS = ['promised', ...CONSISTENCY_MODELS];
 
 /** Suggested values for `availability`, the fraction of operations that must succeed. Any share is accepted. */
 const AVAILABILITY_SHARES = ['1/4', '1/2', '3/4', '9/10', '99/100'];
@@ -109,6 +86,7 @@ export function listAllowedValues(checker: string): readonly string[] {
   if (checker === 'staleness') return [...VERDICTS, 'at most 100 ticks'];
   if (['no-panic', 'expected-reads', 'all-answered', ...RECOVERY_CHECKERS].includes(checker))
     return [...VERDICTS, UNCHECKED];
+  // The default of the transaction checkers is `strict-serializable`.
   if (checker.startsWith('txn-')) return [...VERDICTS, ...ISOLATION_LEVELS];
   return checker === 'register' ? [...VERDICTS, ...REGISTER_EXPECTATIONS, UNCHECKED] : VERDICTS;
 }

@@ -1,5 +1,5 @@
 import test from 'ava';
-import type { ConsistencyModel } from '../../../src/check/consistency/check-model.ts';
+import type { ConsistencyModel } from '../../../src/base/model/guarantees.ts';
 import { findConsistencyByKey, findSmallestK } from '../../../src/check/consistency/consistency-by-key.ts';
 import { checkConvergent } from '../../../src/check/consistency/convergent.ts';
 import { buildKeyHistory, type KeyHistory } from '../../../src/check/consistency/key-history.ts';

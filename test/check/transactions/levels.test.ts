@@ -1,7 +1,6 @@
 import test from 'ava';
-import { ISOLATION_LEVELS, type IsolationLevel } from '../../../src/check/models/isolation.ts';
+import { ISOLATION_LEVELS, type IsolationLevel } from '../../../src/base/model/guarantees.ts';
 import type { ClientOperation } from '../../../src/check/operation.ts';
-import { ISOLATION_LEVELS as SCENARIO_LEVELS } from '../../../src/scenario/file/expectation-fields.ts';
 import { compareArbitrary } from '../models/compare-verdicts.ts';
 import { arbitraryTransactions } from './arbitrary-transactions.ts';
 import { hasSnapshots, type MustPrecede } from './every-snapshot.ts';
@@ -36,7 +35,3 @@ for (const [model, verb] of [
       const oracle = (history: readonly ClientOperation[]) => ORACLES[isolation](history, verb === 'append');
       compareArbitrary(t, model, () => arbitraryTransactions(verb), oracle, { isolation }, 5);
     });
-
-test('scenarios accept the isolation levels of the checkers', (t) => {
-  t.deepEqual(SCENARIO_LEVELS, [...ISOLATION_LEVELS]);
-});

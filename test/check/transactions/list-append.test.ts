@@ -1,7 +1,7 @@
 import test from 'ava';
 import type { Json } from '../../../src/base/lib/json.ts';
+import type { IsolationLevel } from '../../../src/base/model/guarantees.ts';
 import { judgeModel } from '../../../src/check/judge-model.ts';
-import type { IsolationLevel } from '../../../src/check/models/isolation.ts';
 import type { ClientOperation } from '../../../src/check/operation.ts';
 import { createRandom } from '../small-history.ts';
 import { isSerializable, withoutTime } from './every-serial-order.ts';

@@ -1,7 +1,7 @@
 /** Grades a store with results that the tests make up. */
 
+import { CONSISTENCY_MODELS } from '../../../../src/base/model/guarantees.ts';
 import { Budget } from '../../../../src/base/os/budget.ts';
-import { CONSISTENCY_MODELS } from '../../../../src/check/consistency/check-model.ts';
 import { AcceptedKeys } from '../../../../src/runner/search/accepted/accepted-keys.ts';
 import { listOpenFindings, placeFindings } from '../../../../src/tester/grade/grade-findings.ts';
 import { describeAdvice } from '../../../../src/tester/grade/report/advice.ts';
