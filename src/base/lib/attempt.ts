@@ -16,3 +16,9 @@ export function catchError<T, Caught>(type: new (...args: never[]) => Caught, wo
     throw error;
   }
 }
+
+/** Returns undefined if `work` throws an error of this class, and throws any other. */
+export function unlessThrown<T>(type: new (...args: never[]) => Error, work: () => T): T | undefined {
+  const result = catchError(type, work);
+  return result instanceof type ? undefined : result;
+}

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { dirname, extname, join, normalize, sep } from 'node:path';
+import { attempt } from '../lib/attempt.ts';
 
 const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
@@ -52,13 +53,11 @@ export async function serveFile(
 
 /** Maps a URL to a file path. Returns undefined if the URL is malformed or points outside the folder. */
 function resolvePath(folder: string, url: string): string | undefined {
-  try {
+  return attempt(() => {
     // The base is a dummy: `URL` needs one to parse a path.
     const { pathname } = new URL(url, 'http://localhost');
     const decoded = decodeURIComponent(pathname.endsWith('/') ? `${pathname}index.html` : pathname);
     const path = normalize(join(folder, decoded));
     return path.startsWith(folder + sep) && !path.includes('\0') ? path : undefined;
-  } catch {
-    return undefined;
-  }
+  });
 }

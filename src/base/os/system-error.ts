@@ -59,12 +59,12 @@ export function explainFailedWrite<T>(path: string, advice: string, write: () =>
   return explainSystemError(write, (reason) => `${path}: cannot be written, ${reason}; ${advice}`);
 }
 
-/** Returns undefined if a system call of `work` fails. */
-export function unlessSystemError<T>(work: () => T): T | undefined {
+/** Returns undefined if a system call of `work` fails. With a `code`, such as `ENOENT`, any other failure is thrown. */
+export function unlessSystemError<T>(work: () => T, code?: string): T | undefined {
   try {
     return work();
   } catch (error) {
-    if (isSystemError(error)) return undefined;
+    if (isSystemError(error) && (code === undefined || error.code === code)) return undefined;
     throw error;
   }
 }

@@ -12,6 +12,7 @@
  */
 
 import { createCipheriv, createDecipheriv, createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
+import { attempt } from '../../base/lib/attempt.ts';
 
 const NONCE_BYTES = 16;
 const CIPHER = 'aes-256-gcm';
@@ -118,12 +119,10 @@ function seal(key: Buffer, text: string): Buffer {
 /** Returns undefined unless `sealed` was made with this key. */
 function unseal(key: Buffer, sealed: Buffer): string | undefined {
   const decipher = createDecipheriv(CIPHER, key, INITIALIZATION_VECTOR, { authTagLength: TAG_BYTES });
-  try {
+  return attempt(() => {
     decipher.setAuthTag(sealed.subarray(0, TAG_BYTES));
     return Buffer.concat([decipher.update(sealed.subarray(TAG_BYTES)), decipher.final()]).toString();
-  } catch {
-    return undefined;
-  }
+  });
 }
 
 /** Libraries differ in the brackets around IPv6, and a listener on `::` sees IPv4 as mapped (RFC 4291, §2.5.5.2). */

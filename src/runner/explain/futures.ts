@@ -1,3 +1,4 @@
+import { unlessThrown } from '../../base/lib/attempt.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { SimulationOptions } from '../../sim/world/simulation-options.ts';
 import { CustomProtocolError } from '../../systems/sandbox/custom-protocol-error.ts';
@@ -119,12 +120,8 @@ function countFailures(scenario: Scenario, fromTick: number, futureCount: number
 
 /** Whether the scenario has the same kind of violation. A custom protocol error is a different failure. */
 function failsLike(scenario: Scenario, failed: JudgedRow, options: SimulationOptions): boolean {
-  try {
-    return judgeRun(scenario, options).rows.some(
-      ({ checker, witness }) => checker === failed.checker && witness?.kind === failed.witness?.kind,
-    );
-  } catch (error) {
-    if (error instanceof CustomProtocolError) return false;
-    throw error;
-  }
+  const { rows = [] } = unlessThrown(CustomProtocolError, () => judgeRun(scenario, options)) ?? {};
+  return rows.some(
+    ({ checker, witness }) => checker === failed.checker && witness?.kind === failed.witness?.kind,
+  );
 }

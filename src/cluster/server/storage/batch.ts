@@ -1,5 +1,6 @@
 import type { FileHandle } from 'node:fs/promises';
 import { crc32 } from 'node:zlib';
+import { unlessThrown } from '../../../base/lib/attempt.ts';
 import { logEntryField } from '../../../store/format/log-entry.ts';
 import type { LogEntry } from '../../../store/node/log-entry.ts';
 import { CorruptDataError, Reader } from '../codec/reader.ts';
@@ -117,13 +118,10 @@ async function hasValidChecksum(window: FileWindow, offset: number, batchBytes: 
 function parseBatch(encoded: Buffer): Batch | undefined {
   if (crc32(encoded.subarray(LENGTH_OFFSET)) !== encoded.readUInt32LE(0)) return undefined;
   const reader = new Reader(encoded.subarray(HEADER_BYTES));
-  try {
+  return unlessThrown(CorruptDataError, () => {
     const firstIndex = reader.uint();
     const entries: LogEntry[] = [];
     while (!reader.atEnd) entries.push(logEntryField.read(reader));
     return { firstIndex, entries };
-  } catch (error) {
-    if (error instanceof CorruptDataError) return undefined;
-    throw error;
-  }
+  });
 }

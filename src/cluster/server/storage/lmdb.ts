@@ -3,6 +3,7 @@ import { constants } from 'node:os';
 import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { type Database, type Key, open, type RangeOptions, type RootDatabase } from 'lmdb';
+import { unlessThrown } from '../../../base/lib/attempt.ts';
 import { PRIVATE_FILE_MODE } from '../../../base/os/make-folder.ts';
 import { logEntryField } from '../../../store/format/log-entry.ts';
 import type { LogEntry } from '../../../store/node/log-entry.ts';
@@ -277,12 +278,7 @@ function decode(encoded: Buffer): LogEntry | undefined {
   if (encoded.length <= CHECKSUM_BYTES) return undefined;
   const bytes = encoded.subarray(CHECKSUM_BYTES);
   if (crc32(bytes) !== encoded.readUInt32LE(0)) return undefined;
-  try {
-    return logEntryField.read(new Reader(bytes));
-  } catch (error) {
-    if (error instanceof CorruptDataError) return undefined;
-    throw error;
-  }
+  return unlessThrown(CorruptDataError, () => logEntryField.read(new Reader(bytes)));
 }
 
 /** Reads the entries whose keys have wrapped. `firstIndex` is the first that the snapshot does not cover. */

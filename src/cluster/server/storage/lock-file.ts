@@ -2,6 +2,7 @@ import { fstatSync, readFileSync, rmSync } from 'node:fs';
 import { type FileHandle, open, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { unlessSystemError } from '../../../base/os/system-error.ts';
 import { getErrorCode } from '../error-details.ts';
 import { isProcessRunning, type Machine, readStartTime } from './machine.ts';
 import { createInUseError, createRemoteLockError, StorageError } from './storage-error.ts';
@@ -147,10 +148,5 @@ async function isHeldByOther(folder: string, lockText: string, machine: Machine)
 
 /** Returns the content of the lock file, or an empty string if there is none. */
 export function readLock(folder: string): string {
-  try {
-    return readFileSync(getLockPath(folder), 'latin1');
-  } catch (error) {
-    if (getErrorCode(error) === 'ENOENT') return '';
-    throw error;
-  }
+  return unlessSystemError(() => readFileSync(getLockPath(folder), 'latin1'), 'ENOENT') ?? '';
 }

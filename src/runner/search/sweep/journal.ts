@@ -2,6 +2,7 @@ import { closeSync, fsyncSync, openSync, readFileSync, renameSync, truncateSync,
 import { join } from 'node:path';
 import { tryParseJson } from '../../../base/lib/json.ts';
 import { maskSecrets } from '../../../base/os/secrets.ts';
+import { unlessSystemError } from '../../../base/os/system-error.ts';
 import type { TestcaseText } from '../../open/testcase.ts';
 import type { BatchResult } from './batch.ts';
 import type { SeedRange } from './seed-range.ts';
@@ -54,11 +55,7 @@ export class Journal {
 
   /** Starts a new journal, keeping any existing one as `EARLIER_FILE_NAME`. */
   static create(folder: string, header: JournalHeader): Journal {
-    try {
-      renameSync(journalPath(folder), join(folder, EARLIER_FILE_NAME));
-    } catch (error) {
-      if (!isFileNotFound(error)) throw error;
-    }
+    unlessSystemError(() => renameSync(journalPath(folder), join(folder, EARLIER_FILE_NAME)), 'ENOENT');
     const journal = new Journal(openSync(journalPath(folder), 'ax'));
     journal.#write(header);
     return journal;
@@ -95,7 +92,7 @@ export class Journal {
  * @throws JournalError
  */
 export function readJournal(folder: string): StoredJournal | undefined {
-  const bytes = readIfExists(journalPath(folder));
+  const bytes = unlessSystemError(() => readFileSync(journalPath(folder)), 'ENOENT');
   if (bytes === undefined) return undefined;
   const validBytes = bytes.lastIndexOf(NEWLINE) + 1;
   // Drop the empty string after the final newline.
@@ -116,17 +113,4 @@ function parseLine(line: string, position: string): JournalHeader | BatchResult 
   if (typeof parsed === 'object' && parsed !== null && ('journal' in parsed || 'sum' in parsed))
     return parsed as JournalHeader | BatchResult;
   throw new JournalError(`${position}: not a line of a journal`);
-}
-
-function readIfExists(path: string): Buffer | undefined {
-  try {
-    return readFileSync(path);
-  } catch (error) {
-    if (isFileNotFound(error)) return undefined;
-    throw error;
-  }
-}
-
-function isFileNotFound(error: unknown): boolean {
-  return error instanceof Error && 'code' in error && error.code === 'ENOENT';
 }

@@ -4,7 +4,7 @@
  */
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { catchError } from '../../../base/lib/attempt.ts';
+import { unlessThrown } from '../../../base/lib/attempt.ts';
 import { makeFolder } from '../../../base/os/make-folder.ts';
 import { describeSystemError, isSystemError } from '../../../base/os/system-error.ts';
 import { badInput, badUsage } from '../../../base/os/user-error.ts';
@@ -73,8 +73,7 @@ export function openJournal(
 
 /** Reads the folder's journal. Returns `undefined` if it is missing or invalid. */
 export function readJournalIfValid(folder: string): StoredJournal | undefined {
-  const journal = catchError(JournalError, () => readJournal(folder));
-  return journal instanceof JournalError ? undefined : journal;
+  return unlessThrown(JournalError, () => readJournal(folder));
 }
 
 /** Throws a `UserError` if the folder holds an interrupted sweep, which could still be resumed. */
