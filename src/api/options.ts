@@ -2,7 +2,7 @@
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { MAX_SEED } from '../base/lib/random.ts';
-import { findSimilarName } from '../base/lib/similar-name.ts';
+import { suggestName } from '../base/lib/similar-name.ts';
 import { badUsage } from '../base/os/user-error.ts';
 import type { SeedRange } from '../runner/search/sweep/seed-range.ts';
 
@@ -11,8 +11,7 @@ export function rejectUnknownOptions(options: object, allowedOptions: Readonly<R
   const names = Object.keys(allowedOptions);
   const unknownName = Object.keys(options).find((name) => !names.includes(name));
   if (unknownName === undefined) return;
-  const similarName = findSimilarName(unknownName, names);
-  const hint = similarName === undefined ? '' : ` (did you mean ${similarName}?)`;
+  const hint = suggestName(unknownName, names);
   throw badUsage(`there is no option ${unknownName}${hint}; allowed: ${names.join(', ')}`);
 }
 

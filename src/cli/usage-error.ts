@@ -1,4 +1,4 @@
-import { findSimilarName } from '../base/lib/similar-name.ts';
+import { findSimilarName, suggestName } from '../base/lib/similar-name.ts';
 import { formatCount } from '../base/lib/words.ts';
 import { applicationCommand } from '../base/os/home.ts';
 import { badUsage, type UserError } from '../base/os/user-error.ts';
@@ -90,7 +90,6 @@ function listFlagNames(arg: string): readonly (string | undefined)[] {
 export function createStoreUsageError(name: string | undefined, names: readonly string[]): UserError {
   const helpHint = `for help: ${applicationCommand()} store --help`;
   if (name === undefined) return badUsage(`store needs a command, such as cluster, get or put; ${helpHint}`);
-  const suggestion = findSimilarName(name, names);
-  const hint = suggestion === undefined ? '' : ` (did you mean ${suggestion}?)`;
+  const hint = suggestName(name, names);
   return badUsage(`store has no command called ${name}${hint}; ${helpHint}`);
 }

@@ -20,6 +20,12 @@ export function findSimilarName(
   return bestName;
 }
 
+/** Returns ` (did you mean …?)` if one of `allowed` is similar to `name`, and '' otherwise. */
+export function suggestName(name: string, allowed: readonly string[]): string {
+  const similarName = findSimilarName(name, allowed);
+  return similarName === undefined ? '' : ` (did you mean ${similarName}?)`;
+}
+
 function normalize(name: string): string {
   return name.toLowerCase().replace(/[-_\s]/g, '');
 }

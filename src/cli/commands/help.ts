@@ -1,4 +1,4 @@
-import { findSimilarName } from '../../base/lib/similar-name.ts';
+import { suggestName } from '../../base/lib/similar-name.ts';
 import { joinWithOr } from '../../base/lib/words.ts';
 import { EXIT, type ExitStatus } from '../../base/os/exit-status.ts';
 import { badUsage } from '../../base/os/user-error.ts';
@@ -34,8 +34,7 @@ export const createHelpCommand = (getGroups: () => readonly CommandGroup[]) =>
       if (topic === 'scenario') return printScenarioFormat(products, { json });
       if (topic !== 'all') {
         const commandNames = getGroups().flatMap(({ commands }) => commands.map(getCommandName));
-        const suggestion = findSimilarName(topic, [...TOPICS, ...commandNames]);
-        const hint = suggestion === undefined ? '' : ` (did you mean ${suggestion}?)`;
+        const hint = suggestName(topic, [...TOPICS, ...commandNames]);
         throw badUsage(
           `no help on '${topic}'${hint}; allowed: a command, or scenario; help --all lists the commands`,
         );

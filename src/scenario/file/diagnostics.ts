@@ -1,6 +1,6 @@
 /** Converts valibot's issues into user-facing errors with a source position, a problem and the allowed values. */
 import type * as v from 'valibot';
-import { findSimilarName } from '../../base/lib/similar-name.ts';
+import { suggestName } from '../../base/lib/similar-name.ts';
 import { joinWithOr } from '../../base/lib/words.ts';
 import { findPlace, type Path, type PositionTree } from '../fields/positions.ts';
 import { getHints, type Hints, type Schema } from '../fields/schema-builders.ts';
@@ -55,8 +55,7 @@ function findUnknownKeys(
     .filter((key) => !allowedKeys.includes(key))
     .map((key) => {
       const forms = listForms(key, path, fileSchema);
-      const similarKey = findSimilarName(key, allowedKeys);
-      const hint = similarKey === undefined ? '' : ` (did you mean ${similarKey}?)`;
+      const hint = suggestName(key, allowedKeys);
       return {
         path: [...path, key],
         place: findPlace(positions, [...path, key], 'key'),
@@ -143,8 +142,7 @@ function suggestCorrection(input: unknown, hints: Hints): string {
     return ` (write ${ticks}: a tick is one millisecond)`;
   // A shorter input resembles any word.
   if (input.length < 3) return '';
-  const similarWord = findSimilarName(input, hints.words ?? []);
-  return similarWord === undefined ? '' : ` (did you mean ${similarWord}?)`;
+  return suggestName(input, hints.words ?? []);
 }
 
 /** Names the value at `path` for an error message: `seed`, or `item 2 of faults`. */

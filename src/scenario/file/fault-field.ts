@@ -1,6 +1,6 @@
 /** Builds the schema of one entry in a scenario file's `faults` list from the definitions of all faults. */
 import * as v from 'valibot';
-import { findSimilarName } from '../../base/lib/similar-name.ts';
+import { suggestName } from '../../base/lib/similar-name.ts';
 import type { CommonEntryFields } from '../faults/compound/compound-fault.ts';
 import { ENTRY_TYPES, type FaultEntry } from '../faults/entry-types.ts';
 import { createFieldKit, linkUntil } from '../fields/field-kit.ts';
@@ -98,8 +98,7 @@ function rejectMissingFault(namesInEntry: readonly string[], knownFaults: readon
     if (unknownName === undefined) return reportError([], 'no fault is named', knownFaults.join(', '));
     if (REQUEST_VERBS.includes(unknownName))
       return reportError([unknownName], `${unknownName} is no fault`, REQUEST_FORMS, 'key');
-    const similarName = findSimilarName(unknownName, knownFaults);
-    const hint = similarName === undefined ? '' : ` (did you mean ${similarName}?)`;
+    const hint = suggestName(unknownName, knownFaults);
     reportError([unknownName], `unknown fault ${unknownName}${hint}`, knownFaults.join(', '), 'key');
   });
 }

@@ -2,11 +2,12 @@ import { formatCount } from '../../base/lib/words.ts';
 import type { Key, NodeId } from '../../base/model/ids.ts';
 import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
 import { broken, holds, undecided, vacuous } from '../../check/verdict.ts';
+import { formatVersion } from '../../sim/trace/format/name.ts';
 import { type FinalCopy, findCopiesByKey, toFinalStateEvent } from './final-copies.ts';
 import { PurgedTombstones } from './purged-tombstones.ts';
 import { checkRingAgreement } from './ring-agreement.ts';
 import type { StoreTrace } from './store-trace.ts';
-import { compareVersions, formatVersion } from './writes.ts';
+import { compareVersions } from './writes.ts';
 
 /**
  * Checks that the store has converged at the end of the run: all live nodes see the same ring, the live

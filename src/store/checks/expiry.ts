@@ -4,10 +4,11 @@ import { listRequestAndReply } from '../../check/trace/trace-index.ts';
 import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
 import { broken, holds, vacuous } from '../../check/verdict.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
+import { formatVersion } from '../../sim/trace/format/name.ts';
 import { findCopiesByKey, toFinalStateEvent } from './final-copies.ts';
 import type { StoreRequest, StoreTrace } from './store-trace.ts';
 import { collectWatchers } from './watches.ts';
-import { findAcknowledgedWrites, formatVersion, newestWriteByKey, RequestsByVersion } from './writes.ts';
+import { findAcknowledgedWrites, newestWriteByKey, RequestsByVersion } from './writes.ts';
 
 export interface ExpiryOptions {
   /** How long after its time to live a value may still be there. */

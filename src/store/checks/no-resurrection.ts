@@ -4,10 +4,11 @@ import type { Version } from '../../base/model/version.ts';
 import type { Judgement, TraceWitness } from '../../check/trace/witness.ts';
 import { broken, holds, undecided, type Verdict, vacuous } from '../../check/verdict.ts';
 import type { PlacedRecord, RareEvent } from '../../sim/trace/event.ts';
+import { formatVersion } from '../../sim/trace/format/name.ts';
 import { type FinalCopy, findCopiesByKey, toFinalStateEvent } from './final-copies.ts';
 import { isRetry, type StoreRequest, type StoreTrace } from './store-trace.ts';
 import type { AcknowledgedWrite } from './writes.ts';
-import { compareVersions, findAcknowledgedWrites, formatVersion, newestWriteByKey } from './writes.ts';
+import { compareVersions, findAcknowledgedWrites, newestWriteByKey } from './writes.ts';
 
 /**
  * Checks that deleted values stay deleted. A key counts as deleted if its newest version is an acknowledged

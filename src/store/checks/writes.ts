@@ -1,7 +1,9 @@
-/** Helpers for trace checkers: extract client writes from a trace, and compare and format their versions. */
+/** Helpers for trace checkers: extract client writes from a trace, and compare their versions. */
+
 import type { Key } from '../../base/model/ids.ts';
 import type { Version } from '../../base/model/version.ts';
 import type { IndexedEvent } from '../../check/trace/trace-index.ts';
+import { formatVersion } from '../../sim/trace/format/name.ts';
 import type { Decision, StoreRequest, StoreTrace } from './store-trace.ts';
 
 /** A write that was acknowledged to its client. Excludes sloppy-quorum writes, which are not durable. */
@@ -86,13 +88,4 @@ export function compareVersions(a: Version, b: Version): number {
     a.incarnation - b.incarnation ||
     Number(a.expired === true) - Number(b.expired === true)
   );
-}
-
-/**
- * Formats a version as `12@n3.1`: counter, writer and the writer's incarnation (boot number). A trailing `+`
- * marks the tombstone of an expired value. Distinct versions give distinct strings, so the result can serve
- * as a map key.
- */
-export function formatVersion({ counter, writer, incarnation, expired }: Version): string {
-  return `${counter}@n${writer}.${incarnation}${expired === true ? '+' : ''}`;
 }

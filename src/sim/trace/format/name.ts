@@ -35,7 +35,10 @@ export function shorten(text: string, maxCharacters: number): string {
   return printableText.length <= maxCharacters ? printableText : `${printableText.slice(0, maxCharacters)}…`;
 }
 
-/** Formats a version as counter@writer.incarnation, such as `640@n4.1`. A trailing `+` marks an expired value. */
+/**
+ * Formats a version as counter@writer.incarnation, such as `640@n4.1`. A trailing `+` marks an expired value.
+ * Distinct versions give distinct strings, so the result can serve as a map key.
+ */
 export function formatVersion({ counter, writer, incarnation, expired }: Version): string {
   return `${counter}@${nodeName(writer)}.${incarnation}${expired === true ? '+' : ''}`;
 }

@@ -23,7 +23,7 @@ export const TIMELINE = {
 
 /** This many nodes start in each tick. Node 1, the introducer, is among the first. */
 export const STARTS_PER_TICK = 4;
-/** All nodes must have started before this tick. */
+/** All nodes must have started before this tick, which allows for 200 nodes. */
 const STARTED_BEFORE = 50;
 
 /** Returns how many ticks to shift the timeline by, so that all nodes of a large cluster have time to start. */

@@ -6,9 +6,9 @@
 import { formatCount } from '../../../base/lib/words.ts';
 import type { ClaimResult, PointsRow } from '../../../check/points-table.ts';
 import { createGradedRow, createUngradableRow, NO_NODES } from '../../../check/points-table.ts';
-import type { MAX_DETAILED_GROUP as LOG_WRITER_LIMIT } from '../logs/log-line.ts';
+import { formatAddress, type MAX_DETAILED_GROUP as LOG_WRITER_LIMIT } from '../logs/log-line.ts';
 import { getRemovalTimeLimit } from './deadlines.ts';
-import { formatAddress, type LoggedCluster } from './logged-cluster.ts';
+import type { LoggedCluster } from './logged-cluster.ts';
 import type { FalseRemoval, MembershipLog } from './membership-log.ts';
 
 /** The tick at which nodes fail. Large clusters add a start delay: see `deadlines.ts`. */

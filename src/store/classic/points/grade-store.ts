@@ -4,10 +4,11 @@
  */
 
 import { type ClaimResult, createGradedRow, NO_NODES, type PointsRow } from '../../../check/points-table.ts';
+import { getStartDelay } from '../conf/timeline.ts';
+import { formatAddress } from '../logs/log-line.ts';
 import type { RequestRecord, ResultRecord } from '../logs/log-record.ts';
-import { getStartDelay } from './deadlines.ts';
 import { type ExpectedResults, judgeOperation } from './judge-operation.ts';
-import { formatAddress, type LoggedCluster } from './logged-cluster.ts';
+import type { LoggedCluster } from './logged-cluster.ts';
 import type { LoggedOperation, OperationLog } from './operation-log.ts';
 import type { GradedStep, RubricOptions, StoreClaim } from './store-rubric.ts';
 import {

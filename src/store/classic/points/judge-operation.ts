@@ -1,8 +1,9 @@
 import { formatCount } from '../../../base/lib/words.ts';
 import type { ClaimResult } from '../../../check/points-table.ts';
+import { formatAddress } from '../logs/log-line.ts';
 import type { ResultRecord } from '../logs/log-record.ts';
 import { RESULT_TICKS } from './deadlines.ts';
-import { formatAddress, type LoggedCluster } from './logged-cluster.ts';
+import type { LoggedCluster } from './logged-cluster.ts';
 import type { LoggedOperation } from './operation-log.ts';
 
 /** The result lines that a `dbg.log` must contain for one operation. The log calls a replica a "server". */

@@ -41,8 +41,3 @@ export class LoggedCluster {
     return [...this.#nodes].filter((node) => !this.#failures.has(node));
   }
 }
-
-/** Formats a node ID as the address used in the log. */
-export function formatAddress(node: number): string {
-  return `${node}.0.0.0:0`;
-}

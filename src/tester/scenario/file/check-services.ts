@@ -1,6 +1,6 @@
 /** Checks across the services and clients of a scenario file: their names, and who waits for whom. */
 
-import { findSimilarName } from '../../../base/lib/similar-name.ts';
+import { suggestName } from '../../../base/lib/similar-name.ts';
 import { joinWithOr } from '../../../base/lib/words.ts';
 import type { Path } from '../../../scenario/fields/positions.ts';
 import type { ReportError } from '../../../scenario/fields/with-check.ts';
@@ -141,8 +141,7 @@ function checkAfter(
   for (const name of plan.after ?? []) {
     const awaited = plans.get(name);
     if (awaited === undefined || awaited.use === 'workload') {
-      const similar = findSimilarName(name, names);
-      const hint = similar === undefined ? '' : ` (did you mean ${similar}?)`;
+      const hint = suggestName(name, names);
       return reportError(
         [],
         `there is no service ${name}${hint}`,

@@ -1,6 +1,6 @@
 import { createPointsTable, type PointsRow, type PointsTable } from '../../../../check/points-table.ts';
+import { getStartDelay } from '../../conf/timeline.ts';
 import type { LogRecord } from '../../logs/log-record.ts';
-import { getStartDelay } from '../deadlines.ts';
 import { LOSSLESS_POINTS, LOSSY_POINTS } from '../grade-membership.ts';
 import { findLastActTick } from '../grader.ts';
 import type { RubricOptions } from '../store-rubric.ts';
