@@ -4,6 +4,7 @@ import type { Json } from '../../base/lib/json.ts';
 import type { IsolationLevel } from '../../base/model/guarantees.ts';
 import type { Budget } from '../linearizable/round-robin.ts';
 import type { ClientOperation } from '../operation.ts';
+import type { Undecided } from '../verdict.ts';
 
 /** The operations on one object (one key), in call order. Each operation's `f` is its verb. */
 export type ObjectHistory = readonly ClientOperation[];
@@ -38,12 +39,7 @@ export type ModelVerdict =
       /** A one-sentence caveat, such as an assumption made. */
       readonly note?: string;
     }
-  | {
-      readonly kind: 'undecided';
-      readonly reason: string;
-      /** True if the history has nothing that could have violated the model. */
-      readonly vacuous?: true;
-    }
+  | Undecided
   | Violation;
 
 /** The verdict for a history that violates its model, with the evidence. */

@@ -1,13 +1,12 @@
 import type { Caveat } from '../../base/model/caveat.ts';
 import type { CallMeasures } from '../../check/calls/measure-calls.ts';
 import type { PointsTable } from '../../check/points-table.ts';
-import type { Digest } from '../../sim/trace/digest.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { formatFactWarnings } from './format-facts.ts';
 import type { JudgedRow } from './judge.ts';
 import type { Coverage } from './recovery/coverage.ts';
 import type { Ledger } from './recovery/ledger.ts';
-import type { MessageCounts, RunFacts } from './simulate.ts';
+import type { SimulatedRun } from './simulate.ts';
 import type { Variation } from './variation.ts';
 import type { Verdict } from './verdict.ts';
 
@@ -20,7 +19,7 @@ type SkippedAction = Extract<RareEvent, { kind: 'act-skipped' }>;
  * The result fields shared by both kinds of testcase: YAML scenarios, and classic `*.conf` files that are
  * graded by points.
  */
-export interface CommonResult extends Variation {
+export interface CommonResult extends Variation, SimulatedRun {
   readonly testcase: string;
   /** The testcase's path relative to the run's output folder; undefined for a bundled testcase. */
   readonly file: string | undefined;
@@ -29,9 +28,6 @@ export interface CommonResult extends Variation {
   /** The version of Orrery. */
   readonly version: string;
   readonly verdict: Verdict;
-  readonly digest: Digest;
-  readonly messages: MessageCounts;
-  readonly facts?: RunFacts | undefined;
   /** Scenario actions that could not be carried out. */
   readonly skipped: readonly SkippedAction[];
   /** Notes for the user that do not affect the verdict. */

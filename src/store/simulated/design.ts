@@ -3,6 +3,7 @@
 import { joinWithAnd } from '../../base/lib/words.ts';
 import type { Profile } from '../../base/model/profile.ts';
 import { getQuorumSize } from '../../base/model/quorums.ts';
+import type { Quorums } from '../../scenario/own-node.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { runsBuiltInStore } from '../../scenario/scenario.ts';
 import { resolveSettings } from '../node/profiles.ts';
@@ -10,15 +11,12 @@ import type { DetectorName } from '../node/settings.ts';
 import { listSilenceTicks } from './detector-limits.ts';
 
 /** The field `design` of `result.json`. */
-export interface Design {
+export interface Design extends Quorums {
   readonly profile: Profile;
   readonly detector: DetectorName;
   /** `members`: each node builds its ring from its own member list. `agreed`: the owners change by consensus. */
   readonly ring: 'members' | 'agreed';
   readonly tokensPerNode: number;
-  readonly replicas: number;
-  readonly readQuorum: number;
-  readonly writeQuorum: number;
   /** How long a crashed node stays a replica at least. With `never`, an operator must dismiss it. */
   readonly repairAfterTicks: number | 'never';
 }

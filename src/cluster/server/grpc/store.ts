@@ -24,25 +24,23 @@ import { handleListing } from '../rest/multi-key.ts';
 import { parseKey, parsePrefix } from '../rest/parameters.ts';
 import { toProblem } from '../rest/reply.ts';
 import { checkHeaders, getHeaderRules } from '../rest/request-headers.ts';
+import type { RouterOptions } from '../rest/router.ts';
 import { parseKeepingValues } from '../rest/stored-json.ts';
 import { encodePositionToken, parseWatchStart, requireRingForWatch } from '../rest/watch-position.ts';
 import type { RequestQueue } from '../runtime/request-queue.ts';
 import type { FeedEvent } from '../runtime/watch-feed.ts';
 import type { Watcher, WatchRegistry } from '../runtime/watchers.ts';
-import type { ServerSpan, SpanResult, Tracing } from '../tracing/tracing.ts';
+import type { ServerSpan, SpanResult } from '../tracing/tracing.ts';
 import { getHttpStatus, startTiming } from './call-metrics.ts';
 import { checkCall, sendWarning, withUtf8Check } from './client-request.ts';
 
-export interface StoreOptions {
+/** A call counts in the metrics as the HTTP request into which it is translated. */
+export interface StoreOptions
+  extends Pick<RouterOptions<unknown>, 'tracing' | 'reportError' | 'recordRequest'> {
   readonly kv: KvRoutes;
   readonly requestQueue: RequestQueue;
   readonly accessControl: AccessControl;
   readonly watchers: WatchRegistry;
-  /** Undefined if tracing is off. */
-  readonly tracing: Tracing | undefined;
-  readonly reportError: (error: unknown) => void;
-  /** Counts a call in the metrics, as the HTTP request into which it is translated. */
-  readonly recordRequest: (method: string, status: number, seconds: number) => void;
 }
 
 /** The fields of all unary requests in `store.proto`. Unset fields hold their proto3 defaults. */

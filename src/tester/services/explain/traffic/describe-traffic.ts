@@ -1,5 +1,6 @@
 import { removeTerminalCodes } from '../../../../base/lib/terminal-codes.ts';
 import type { TraceWitness } from '../../../../check/trace/witness.ts';
+import type { WatchedRun } from '../../../../runner/explain/explainer.ts';
 import { endsSetUp } from '../../../../runner/explain/steps/describe-fault.ts';
 import { formatFault } from '../../../../runner/explain/steps/format-faults.ts';
 import { nameServiceHosts } from '../../../../scenario/processes.ts';
@@ -16,18 +17,11 @@ import { findFocus } from './focus.ts';
 import { addCauses, createLanes } from './lanes.ts';
 import type { FailureMark, FaultMark, LogLine, Moment, RunTraffic } from './run-traffic.ts';
 
-/** What was recorded of a run of services. */
-export interface ObservedRun {
-  readonly scenario: Scenario;
-  readonly events: readonly TraceEvent[];
-  readonly sockets?: readonly PlacedSocketEvent[] | undefined;
-}
-
 /**
  * Turns the events of a run of services into requests, statements, connections, faults and logs.
  * @param failure the witness of a failed checker, or the message of the error that has ended the run
  */
-export function describeTraffic(run: ObservedRun, failure?: TraceWitness | string): RunTraffic {
+export function describeTraffic(run: WatchedRun, failure?: TraceWitness | string): RunTraffic {
   const timeline = new Timeline(run.scenario);
   const { events, sockets = [] } = run;
   const lastEvent = typeof failure === 'object' ? failure.events.at(-1) : undefined;
