@@ -37,9 +37,9 @@ export class CommandRunners {
 
   get(plan: ProcessPlan): ServerRunner {
     assert(plan.command !== undefined, 'no command for', plan.service);
-    const key = JSON.stringify(plan);
-    const runner = this.#runners.get(key) ?? new ServerRunner(plan, this.#folder);
-    this.#runners.set(key, runner);
-    return runner;
+    return this.#runners.getOrInsertComputed(
+      JSON.stringify(plan),
+      () => new ServerRunner(plan, this.#folder),
+    );
   }
 }

@@ -40,9 +40,8 @@ export class MappedFile {
     const bytes = this.#files.readFile(this.#inode, offset, length);
     this.#size = Math.max(this.#size, offset + length);
     for (let start = offset - (offset % BLOCK_BYTES); start < offset + bytes.length; start += BLOCK_BYTES) {
-      const page = this.#pages.get(start) ?? Buffer.alloc(BLOCK_BYTES);
+      const page = this.#pages.getOrInsertComputed(start, () => Buffer.alloc(BLOCK_BYTES));
       bytes.copy(page, Math.max(0, offset - start), Math.max(0, start - offset));
-      this.#pages.set(start, page);
     }
   }
 

@@ -31,8 +31,7 @@ const folders = new Map<string, string>();
 export function prepareDatabase(database: DatabaseCommand, tracerPath: string): CommandPlan {
   const { prepare, files, initFiles, programs, ...plan } = database;
   const key = computeKey(database, tracerPath);
-  const cwd = folders.get(key) ?? createFolder(key, database, tracerPath);
-  folders.set(key, cwd);
+  const cwd = folders.getOrInsertComputed(key, () => createFolder(key, database, tracerPath));
   return { ...plan, cwd };
 }
 

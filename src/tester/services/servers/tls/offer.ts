@@ -54,9 +54,7 @@ function createFilter(kernel: Kernel, host: number, use?: DatabaseName): StreamF
       kernel.names.getAddress(host),
       LOOPBACK_ADDRESS,
     ];
-    const certificate = certificates.get(names.join()) ?? issueServerCertificate(names);
-    certificates.set(names.join(), certificate);
-    return certificate;
+    return certificates.getOrInsertComputed(names.join(), () => issueServerCertificate(names));
   };
   const onFailure = (reason: string): void =>
     kernel.recordOnce({ kind: 'warned', text: `${kernel.hostName} gets no TLS to ${hostName}: ${reason}` });
