@@ -1,5 +1,3 @@
-import { assert } from './assert.ts';
-
 /** A probability as an exact fraction, so that simulated decisions never depend on rounding. */
 export interface Ratio {
   readonly numerator: number;
@@ -9,21 +7,7 @@ export interface Ratio {
 /** The probability 0. */
 export const NEVER: Ratio = { numerator: 0, denominator: 1 };
 
-const MAX_DENOMINATOR = 1_000_000;
 const DECIMAL = /^(\d+)(?:\.(\d{1,6}))?$/;
-
-/** Creates a `Ratio`. Throws unless it is between 0 and 1, with a denominator of at most one million. */
-export function ratio(numerator: number, denominator: number): Ratio {
-  assert(
-    Number.isInteger(numerator) &&
-      Number.isInteger(denominator) &&
-      numerator >= 0 &&
-      numerator <= denominator &&
-      denominator <= MAX_DENOMINATOR,
-    `not a probability: ${numerator}/${denominator}`,
-  );
-  return { numerator, denominator };
-}
 
 /**
  * Parses a decimal such as `0.1`, `1` or `.5` into an exact fraction.

@@ -1,6 +1,6 @@
-import { ratio } from '../../../src/base/lib/ratio.ts';
 import { buildLossy } from '../../../src/store/classic/conf/lossy.ts';
 import { parseClassic } from '../../../src/store/classic/conf/testcase.ts';
+import { ratio } from '../../base/lib/make-ratio.ts';
 import type { Hunt } from './hunt-plan.ts';
 
 const CRUD_TESTS = ['CREATE', 'READ', 'UPDATE', 'DELETE'];

@@ -1,10 +1,10 @@
 import test from 'ava';
-import { ratio } from '../../../src/base/lib/ratio.ts';
 import { key } from '../../../src/base/model/ids.ts';
 import { playSimulation } from '../../../src/runner/run/simulation.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';
 import type { TraceEvent } from '../../../src/sim/trace/event.ts';
 import { buildClassic } from '../../../src/store/classic/conf/build.ts';
+import { ratio } from '../../base/lib/make-ratio.ts';
 import { createAuditedRecorder } from './audited-recorder.ts';
 import { type Draft, plainScenario, testcaseWith } from './plain-scenario.ts';
 

@@ -1,10 +1,10 @@
 import test from 'ava';
-import { ratio } from '../../../src/base/lib/ratio.ts';
 import { key } from '../../../src/base/model/ids.ts';
 import { playSimulation } from '../../../src/runner/run/simulation.ts';
 import type { Scenario } from '../../../src/scenario/scenario.ts';
 import type { TraceEvent } from '../../../src/sim/trace/event.ts';
 import { getStore } from '../../../src/store/simulated/store-node.ts';
+import { ratio } from '../../base/lib/make-ratio.ts';
 import { createAuditedRecorder } from './audited-recorder.ts';
 import { type Draft, plainScenario } from './plain-scenario.ts';
 

@@ -1,10 +1,10 @@
 import test from 'ava';
 import { InvariantError } from '../../../../src/base/lib/assert.ts';
-import { ratio } from '../../../../src/base/lib/ratio.ts';
 import { key } from '../../../../src/base/model/ids.ts';
 import { HostDisk } from '../../../../src/sim/world/disk/host-disk.ts';
 import { RandomStreams } from '../../../../src/sim/world/random-streams.ts';
 import { type LogEntry, lostEntry } from '../../../../src/store/node/log-entry.ts';
+import { ratio } from '../../../base/lib/make-ratio.ts';
 import { entry, namesIn } from './log-node.ts';
 
 test('a snapshot replaces its entries only when it is durable; a crash before that finds the old log', (t) => {

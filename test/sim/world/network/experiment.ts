@@ -1,9 +1,9 @@
-import { ratio } from '../../../../src/base/lib/ratio.ts';
 import { tick } from '../../../../src/base/model/time.ts';
 import type { LatencyShape } from '../../../../src/sim/acts/latency-shape.ts';
 import type { LinkFault, LinkSet } from '../../../../src/sim/acts/link-fault.ts';
 import { Network } from '../../../../src/sim/world/network/network.ts';
 import { RandomStreams } from '../../../../src/sim/world/random-streams.ts';
+import { ratio } from '../../../base/lib/make-ratio.ts';
 import { createMessage, type Fate, FateRecorder } from './wire.ts';
 
 export const HOSTS = 5;

@@ -1,10 +1,10 @@
 import test from 'ava';
 import { InvariantError } from '../../../../src/base/lib/assert.ts';
-import { ratio } from '../../../../src/base/lib/ratio.ts';
 import { tick } from '../../../../src/base/model/time.ts';
 import type { LinkFault } from '../../../../src/sim/acts/link-fault.ts';
 import { Network } from '../../../../src/sim/world/network/network.ts';
 import { RandomStreams } from '../../../../src/sim/world/random-streams.ts';
+import { ratio } from '../../../base/lib/make-ratio.ts';
 import type { Sending } from './experiment.ts';
 import { createStream, EVERY_LINK, HOSTS, ONE_TICK, selectFates, simulateNetwork } from './experiment.ts';
 import { createMessage, type Fate, FateRecorder } from './wire.ts';

@@ -1,12 +1,12 @@
 import test from 'ava';
 import { InvariantError } from '../../../../src/base/lib/assert.ts';
-import { ratio } from '../../../../src/base/lib/ratio.ts';
 import { tick } from '../../../../src/base/model/time.ts';
 import type { LatencyShape } from '../../../../src/sim/acts/latency-shape.ts';
 import { EXPONENTIAL_EDGES, EXPONENTIAL_UNIT } from '../../../../src/sim/world/network/exponential-table.ts';
 import { createLatencySource } from '../../../../src/sim/world/network/latency-shape.ts';
 import { createPacket } from '../../../../src/sim/world/network/network.ts';
 import { RandomStreams } from '../../../../src/sim/world/random-streams.ts';
+import { ratio } from '../../../base/lib/make-ratio.ts';
 
 const MANY = 40_000;
 

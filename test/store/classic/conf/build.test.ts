@@ -1,10 +1,10 @@
 import test from 'ava';
 import { compareText } from '../../../../src/base/lib/order.ts';
-import { ratio } from '../../../../src/base/lib/ratio.ts';
 import type { Act } from '../../../../src/sim/acts/act.ts';
 import { buildClassic, drawPairs, PAIR_COUNT } from '../../../../src/store/classic/conf/build.ts';
 import type { ClassicTestcase } from '../../../../src/store/classic/conf/testcase.ts';
 import { resolveSettings } from '../../../../src/store/node/profiles.ts';
+import { ratio } from '../../../base/lib/make-ratio.ts';
 import { testcaseWith } from '../../../sim/world/plain-scenario.ts';
 
 const SEED = 3;
