@@ -21,5 +21,4 @@ export { type DeletePrefixAnswer, type ListOptions, ListRefusedError } from './c
 export type { LockHolder, LockOptions } from './client/lock.ts';
 export type { ClientOptions } from './client/options.ts';
 export type { Transaction, TransactionRequest, TransactOptions } from './client/transaction.ts';
-export type { Watched, WatchOptions } from './client/watch.ts';
-export { WatchRefusedError } from './client/watch.ts';
+export { type Watched, type WatchOptions, WatchRefusedError } from './client/watch.ts';

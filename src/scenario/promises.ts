@@ -8,8 +8,7 @@
 import { isAtomicKind } from '../sim/workloads/workload-plan.ts';
 import { type CheckerName, type Expectation, RECOVERY_CHECKERS, UNCHECKED } from './expectation.ts';
 import { runsStore } from './own-node.ts';
-import type { Scenario } from './scenario.ts';
-import { runsBuiltInStore } from './scenario.ts';
+import { runsBuiltInStore, type Scenario } from './scenario.ts';
 
 /** A lost write fails these, so a scenario that expects one of them to fail says that data may be lost. */
 const FAILED_BY_LOSS: readonly CheckerName[] = [

@@ -1,7 +1,6 @@
 /** The tester's names in `orrery-sim`. */
 
-export type { RaceOptions, RaceSummary } from './api/race.ts';
-export { race } from './api/race.ts';
+export { type RaceOptions, type RaceSummary, race } from './api/race.ts';
 export type {
   RaceActor,
   RaceCast,

@@ -23,8 +23,7 @@ import { formatRegressionName } from '../../runner/shrink/regression.ts';
 import { MAX_CONFIRMING_RUNS, type ShrinkOptions } from '../../runner/shrink/shrink.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import type { Wording } from '../../sim/trace/format/wording.ts';
-import type { OpenedRun } from '../open-run.ts';
-import { type RunTarget, warnIfRunDiffers } from '../open-run.ts';
+import { type OpenedRun, type RunTarget, warnIfRunDiffers } from '../open-run.ts';
 import { err, out } from '../output.ts';
 import { ProgressLine } from '../progress-line.ts';
 

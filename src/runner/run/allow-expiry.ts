@@ -5,8 +5,7 @@ import { type Operation, writtenValue } from '../../base/model/operation.ts';
 import type { Tick } from '../../base/model/time.ts';
 import type { SingleModel } from '../../check/consistency/check-model.ts';
 import { type EventOf, getReadValue } from '../../check/trace/trace-index.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
-import { runsBuiltInStore } from '../../scenario/scenario.ts';
+import { runsBuiltInStore, type Scenario } from '../../scenario/scenario.ts';
 import type { RareEvent } from '../../sim/trace/event.ts';
 import { type ClientHistory, chooseHistoryModel } from './client-history.ts';
 

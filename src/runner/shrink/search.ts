@@ -1,8 +1,7 @@
 import { hashText } from '../../base/lib/hash.ts';
 import { withImpliedEnd } from '../../scenario/expand/schedule.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
-import type { Failure } from '../explain/identity/failures.ts';
-import { findFailures } from '../explain/identity/failures.ts';
+import { type Failure, findFailures } from '../explain/identity/failures.ts';
 
 /** Which failure shrinking must preserve, and its limits. */
 export interface ShrinkSearchOptions {

@@ -1,8 +1,7 @@
 /** Finds the settings that a user has stated, but that the nodes never read in the design of the run. */
 
 import { QUORUM_SETTINGS } from '../../base/model/quorums.ts';
-import type { Scenario } from '../../scenario/scenario.ts';
-import { runsBuiltInStore } from '../../scenario/scenario.ts';
+import { runsBuiltInStore, type Scenario } from '../../scenario/scenario.ts';
 import { hasCapacity } from '../node/cache/cache-settings.ts';
 import { resolveSettings } from '../node/profiles.ts';
 import type { Settings } from '../node/settings.ts';

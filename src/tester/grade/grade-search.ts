@@ -25,14 +25,12 @@ import { formatGradePage } from './report/page.ts';
 import type { EarlierSummary, GradedStore, GradeReport, StoreTable, TableRow } from './report/report.ts';
 import { createGradeReport, summarizeEarlier } from './report/report.ts';
 import { formatGradeMarkdown } from './report/text-files.ts';
-import type { SavedRunTask } from './saved-runs.ts';
-import { checkSavedRuns } from './saved-runs.ts';
+import { checkSavedRuns, type SavedRunTask } from './saved-runs.ts';
 import type { SavedRun } from './search/earlier-cause.ts';
 import { StoreGrading } from './search/grade-store.ts';
 import type { GradingOptions } from './search/grader.ts';
 import type { Row } from './search/row.ts';
-import type { NamedStore } from './stores.ts';
-import { loadStore } from './stores.ts';
+import { loadStore, type NamedStore } from './stores.ts';
 
 export interface GradeSearch
   extends SearchSettings,

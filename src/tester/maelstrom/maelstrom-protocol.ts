@@ -1,5 +1,4 @@
-import type { Json } from '../../base/lib/json.ts';
-import { tryParseJson } from '../../base/lib/json.ts';
+import { type Json, tryParseJson } from '../../base/lib/json.ts';
 import { hasLongNumber, quoteLongNumbers } from '../../base/lib/long-numbers.ts';
 import type { Tick } from '../../base/lib/numbers.ts';
 import type { ServingNode } from '../../sim/clients/serving-node.ts';

@@ -1,7 +1,6 @@
 /** Connects `no-panic` to a scenario, and says how long the effect of each fault lasts. */
 
-import type { Harm } from '../../../check/recovery/panics.ts';
-import { checkNoPanic } from '../../../check/recovery/panics.ts';
+import { checkNoPanic, type Harm } from '../../../check/recovery/panics.ts';
 import type { Panic, TraceIndex } from '../../../check/trace/trace-index.ts';
 import type { Judgement } from '../../../check/trace/witness.ts';
 import { isChecked } from '../../../scenario/promises.ts';

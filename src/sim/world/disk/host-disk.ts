@@ -1,7 +1,6 @@
 import { assert, unreachable } from '../../../base/lib/assert.ts';
 import type { RandomStream } from '../../../base/lib/random.ts';
-import type { Ratio } from '../../../base/lib/ratio.ts';
-import { threshold } from '../../../base/lib/ratio.ts';
+import { type Ratio, threshold } from '../../../base/lib/ratio.ts';
 import type { DiskFault } from '../../acts/host-controls.ts';
 import type { AnyLogEntry } from '../../trace/kinds.ts';
 import type { RandomStreams } from '../random-streams.ts';

@@ -3,8 +3,7 @@ import type { LinkFault } from '../../acts/link-fault.ts';
 import { hostNumber } from '../node-ids.ts';
 import type { RandomStreams } from '../random-streams.ts';
 import { createPacketRule, getStage } from './fault-rules.ts';
-import type { PacketRule, RuleStage } from './link-rule.ts';
-import { RULE_STAGES } from './link-rule.ts';
+import { type PacketRule, RULE_STAGES, type RuleStage } from './link-rule.ts';
 
 /** The fault ID of the network's built-in rules (base loss and latency), which are never removed. */
 export const PERMANENT = -1;

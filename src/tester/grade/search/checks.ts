@@ -1,8 +1,7 @@
 /** Which checkers fill the columns of the table, and which of them the scenario promises. */
 
 import { CONSISTENCY_MODELS, ISOLATION_LEVELS } from '../../../base/model/guarantees.ts';
-import type { CheckerName, Expectation } from '../../../scenario/expectation.ts';
-import { UNCHECKED } from '../../../scenario/expectation.ts';
+import { type CheckerName, type Expectation, UNCHECKED } from '../../../scenario/expectation.ts';
 import { findStated, listPromises } from '../../../scenario/promises.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
 import { findAtomicWorkload } from '../../../sim/workloads/workload-plan.ts';

@@ -1,9 +1,7 @@
 /** What a cluster's baseline has shown, and what follows from it for a failure. */
 
-import type { Coverage } from '../../../runner/run/recovery/coverage.ts';
-import { hadFault } from '../../../runner/run/recovery/coverage.ts';
-import type { Scenario } from '../../../scenario/scenario.ts';
-import { listServerHosts } from '../../../scenario/scenario.ts';
+import { type Coverage, hadFault } from '../../../runner/run/recovery/coverage.ts';
+import { listServerHosts, type Scenario } from '../../../scenario/scenario.ts';
 import { sanitize } from '../../../sim/trace/format/name.ts';
 
 const PROMISE_ADVICE =

@@ -4,8 +4,7 @@ import type { Route } from '../../../../sim/clients/cluster-client.ts';
 import type { RequestQueue } from '../../../../sim/clients/request-queue.ts';
 import type { WorkloadPlan } from '../../../../sim/workloads/workload-plan.ts';
 import type { World } from '../../../../sim/world/world.ts';
-import type { AdapterCall, Transport } from '../../kernel/program.ts';
-import { replyOnce } from '../../kernel/program.ts';
+import { type AdapterCall, replyOnce, type Transport } from '../../kernel/program.ts';
 import type { KernelNode } from '../kernel-node.ts';
 
 /** Begins work on a transport, and returns what aborts it. */
