@@ -32,6 +32,9 @@ export const textFlag = (describe: string, defaultDescription?: string) =>
 export const textFlagWithDefault = <const Default extends string>(describe: string, defaultValue: Default) =>
   ({ type: 'string', requiresArg: true, describe, default: defaultValue }) as const;
 
+/** Declares a positional argument that takes any number of words. */
+export const listArgument = (describe: string) => ({ type: 'string', array: true, describe }) as const;
+
 /** Declares a boolean flag that defaults to false. */
 export const switchFlag = (describe: string) =>
   ({ type: 'boolean', default: false as boolean, describe }) as const;

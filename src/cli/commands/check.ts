@@ -4,7 +4,7 @@ import { ISOLATION_LEVELS } from '../../base/model/guarantees.ts';
 import { badUsage, withinLimits } from '../../base/os/user-error.ts';
 import type { ModelName } from '../../check/judge-model.ts';
 import { STANDARD_INPUT } from '../arguments.ts';
-import { defineCommand, formatExamples, switchFlag, textFlag } from '../flags.ts';
+import { defineCommand, formatExamples, listArgument, switchFlag, textFlag } from '../flags.ts';
 import { parseConsistencyModels } from '../parse-levels.ts';
 
 /** Repeats `modelNames`, so that `--help` need not load the checkers. A test keeps the two in sync. */
@@ -47,11 +47,7 @@ export const checkCommand = defineCommand({
   describe: 'check recorded histories for linearizability and lost data',
   builder: (parser) =>
     parser
-      .positional('history', {
-        type: 'string',
-        array: true,
-        describe: 'files, folders of them, or - for the standard input',
-      })
+      .positional('history', listArgument('files, folders of them, or - for the standard input'))
       .option('model', {
         choices: MODELS,
         requiresArg: true,

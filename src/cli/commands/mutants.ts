@@ -1,5 +1,5 @@
 import { parseInteger } from '../../base/os/parse-number.ts';
-import { defineCommand, formatExamples, switchFlag, textFlagWithDefault } from '../flags.ts';
+import { defineCommand, formatExamples, listArgument, switchFlag, textFlagWithDefault } from '../flags.ts';
 
 const MAX_SEEDS = 1_000_000;
 
@@ -11,11 +11,7 @@ export const mutantsCommand = defineCommand({
   describe: 'inject bugs into the store, and see whether the checkers find them',
   builder: (parser) =>
     parser
-      .positional('names', {
-        type: 'string',
-        array: true,
-        describe: 'mutants to test; all by default',
-      })
+      .positional('names', listArgument('mutants to test; all by default'))
       .option(
         'seeds',
         textFlagWithDefault('number of seeds to try before a mutant counts as escaped', '1000'),

@@ -6,6 +6,7 @@ import {
   DEFAULT_OUT,
   defineCommand,
   formatExamples,
+  listArgument,
   snapshotFlag,
   switchFlag,
   textFlag,
@@ -22,11 +23,7 @@ export const runCommand = defineCommand({
   describe: 'run testcases, and check the results; the default command',
   builder: (parser) =>
     parser
-      .positional('testcases', {
-        type: 'string',
-        array: true,
-        describe: 'testcase files, or folders of them',
-      })
+      .positional('testcases', listArgument('testcase files, or folders of them'))
       .option('seed', textFlag('random seed, 0 to 2^53 - 1', `the file's or ${DEFAULT_SEED}`))
       .options(variationFlags)
       // The first page must fit one screen. A run that loses keys names this flag, and so does the help of `sweep`.

@@ -9,6 +9,7 @@ import {
   DEFAULT_RUN_TIMEOUT,
   defineCommand,
   formatExamples,
+  listArgument,
   lossFlag,
   protocolFlag,
   snapshotFlag,
@@ -26,11 +27,7 @@ export const sweepCommand = defineCommand({
   describe: 'run testcases under many seeds on all cores, and group the failures',
   builder: (parser) =>
     parser
-      .positional('testcases', {
-        type: 'string',
-        array: true,
-        describe: 'testcase files, or folders of them',
-      })
+      .positional('testcases', listArgument('testcase files, or folders of them'))
       .option(
         'seeds',
         textFlag('seed range such as 1..1000, or a count', '1..1000, or unlimited with --time'),

@@ -1,7 +1,13 @@
 /** Declares the commands for transactions and locks. They are implemented in `cluster/cli/client`. */
 import { parseDuration } from '../../../base/os/parse-number.ts';
 import { badUsage } from '../../../base/os/user-error.ts';
-import { defineCommand, formatExamples, textFlag, textFlagWithDefault } from '../../../cli/flags.ts';
+import {
+  defineCommand,
+  formatExamples,
+  listArgument,
+  textFlag,
+  textFlagWithDefault,
+} from '../../../cli/flags.ts';
 import { LIMITS } from '../../server/limits.ts';
 import { declareNodeAddressFlags } from './client.ts';
 
@@ -32,11 +38,7 @@ export const lockCommand = defineCommand({
   builder: (parser) =>
     declareNodeAddressFlags(parser)
       .positional('name', { type: 'string', demandOption: true, describe: 'name of the lock' })
-      .positional('args', {
-        type: 'string',
-        array: true,
-        describe: 'command, after --; it gets ORRERY_LOCK_TOKEN',
-      })
+      .positional('args', listArgument('command, after --; it gets ORRERY_LOCK_TOKEN'))
       .option('ttl', textFlagWithDefault('time after which the lock of a dead holder expires', '10s'))
       .option('wait', textFlag('time to wait for the lock, such as 30s, or 0', 'without limit'))
       .option('holder', textFlag('name that others see', 'host and process ID'))
