@@ -129,7 +129,7 @@ for (const [cause, command, text, message] of [
 test('the stack of a finding opens from the working folder, and one host gets no advice on a majority', (t) => {
   const store = STORE.replace('  socket.write', `  require('fs').writeFileSync('last', line);\n$&`);
   const folder = writeProject(t, {
-    'found/a.yaml': ROUNDS.replace('store', '../../store'),
+    'found/a.yaml': ROUNDS.replace('store', '../store'),
     'store.js': store,
   });
   t.regex(
