@@ -1,0 +1,181 @@
+import { isReserved, RESERVED_PREFIX } from '../model/reserved-keys.ts';
+import type { Row } from './column.ts';
+import { Packer, Unpacker } from './packer.ts';
+import { RowStorage } from './row-storage.ts';
+import { type Place, SortedRows } from './sorted-rows.ts';
+import { countCommonUnits, getTextHint } from './text-hint.ts';
+
+/** How the values of a `PackedMap` become bytes. `unpack` returns a value that equals the packed one. */
+export interface Packing<K, V> {
+  readonly pack: (packer: Packer, value: V) => void;
+  readonly unpack: (unpacker: Unpacker, key: K) => V;
+  /** Selects the entries that a walk can reach without passing the others. */
+  readonly isMarked?: (value: V) => boolean;
+}
+
+/** All maps share these, since no call of a map runs within another. */
+const packer = new Packer();
+const unpacker = new Unpacker();
+
+/**
+ * A map from texts, in their code-unit order, whose keys and values lie outside the heap. Values are copied in and
+ * out, so never compare them by identity. It has no hash table, so no choice of keys can make it slow.
+ *
+ * A row holds whether its key begins with the long `RESERVED_PREFIX`, the rest of the key, and the value.
+ */
+export class PackedMap<K extends string, V> {
+  /** Only for reading. */
+  readonly order = new SortedRows<string>({
+    getItem: (row) => this.getKeyAt(row),
+    isBelow: (a, b) => a < b,
+    isRowBelow: (row, key) => this.#compareKey(row, key) < 0,
+    countCommon: countCommonUnits,
+    getHint: getTextHint,
+  });
+  readonly #packing: Packing<K, V>;
+  #storage = new RowStorage();
+  #size = 0;
+  /** The last search, since a key is often used several times in a row. */
+  #lastKey: string | undefined;
+  #lastPlace: Place = 0;
+  #lastRow: Row | undefined;
+  #lastValue: V | undefined;
+
+  constructor(packing: Packing<K, V>) {
+    this.#packing = packing;
+  }
+
+  get size(): number {
+    return this.#size;
+  }
+
+  /** The bytes that are set aside for keys and values. */
+  get allocatedBytes(): number {
+    return this.#storage.allocatedBytes;
+  }
+
+  findRow(key: K): Row | undefined {
+    if (this.#size === 0) return undefined;
+    this.#search(key);
+    return this.#lastRow;
+  }
+
+  has(key: K): boolean {
+    return this.findRow(key) !== undefined;
+  }
+
+  get(key: K): V | undefined {
+    const row = this.findRow(key);
+    if (row === undefined) return undefined;
+    this.#lastValue ??= this.#packing.unpack(this.openValue(row), key);
+    return this.#lastValue;
+  }
+
+  set(key: K, value: V): Row {
+    const hasPrefix = isReserved(key);
+    packer.length = 0;
+    packer.number(Number(hasPrefix));
+    packer.comparableText(hasPrefix ? key.slice(RESERVED_PREFIX.length) : key);
+    this.#packing.pack(packer, value);
+    const isMarked = this.#packing.isMarked?.(value) ?? false;
+    const place = this.#search(key);
+    this.#lastValue = undefined;
+    if (this.#lastRow !== undefined) {
+      this.#storage.replace(this.#lastRow, packer);
+      this.order.mark(place, isMarked);
+      return this.#lastRow;
+    }
+    const row = this.#storage.add(packer);
+    this.order.insert(place, key, row, isMarked);
+    this.#size += 1;
+    this.#lastKey = undefined;
+    return row;
+  }
+
+  /** Returns the row that the key had. */
+  delete(key: K): Row | undefined {
+    const row = this.findRow(key);
+    if (row === undefined) return undefined;
+    this.order.remove(this.#lastPlace);
+    this.#storage.delete(row);
+    this.#size -= 1;
+    this.#lastKey = undefined;
+    return row;
+  }
+
+  clear(): void {
+    this.order.clear();
+    this.#storage = new RowStorage();
+    this.#size = 0;
+    this.#lastKey = undefined;
+  }
+
+  getKeyAt(row: Row): K {
+    this.#storage.open(row, unpacker);
+    return (unpacker.number() === 1 ? RESERVED_PREFIX + unpacker.text() : unpacker.text()) as K;
+  }
+
+  getValueAt(row: Row): V {
+    return this.#packing.unpack(unpacker, this.getKeyAt(row));
+  }
+
+  /**
+   * Yields the rows in the order of their numbers. The map may change meanwhile: each entry that stays is yielded
+   * once, and the iteration ends however many are added.
+   */
+  *rows(): Generator<Row, undefined> {
+    const { rowLimit } = this.#storage;
+    for (let row = 0; row < rowLimit; row += 1) if (this.#storage.has(row)) yield row;
+  }
+
+  /** In the order of `rows`. */
+  *values(): Generator<V, undefined> {
+    for (const row of this.rows()) yield this.getValueAt(row);
+  }
+
+  /** In the order of `rows`. */
+  *keys(): Generator<K, undefined> {
+    for (const row of this.rows()) yield this.getKeyAt(row);
+  }
+
+  /** Yields the rows whose keys are at or after `start`, in their order. No key may come or go meanwhile. */
+  rowsFrom(start: string, which: 'all' | 'marked' = 'all'): Iterable<Row> {
+    return this.order.walk(this.#search(start), 1, which);
+  }
+
+  /** Like `rowsFrom`, but descends through the keys for which `isBelow` holds. It must hold up to some key. */
+  rowsDescending(isBelow: (key: K) => boolean, which: 'all' | 'marked' = 'all'): Iterable<Row> {
+    const end = this.order.find((row) => isBelow(this.getKeyAt(row)));
+    return this.order.walk(end, -1, which);
+  }
+
+  *keysFrom(start: string): Generator<K, undefined> {
+    for (const row of this.rowsFrom(start)) yield this.getKeyAt(row);
+  }
+
+  /** Returns an unpacker at the value of a row, for reading only its start. */
+  protected openValue(row: Row): Unpacker {
+    this.#storage.open(row, unpacker);
+    unpacker.number();
+    unpacker.skipText();
+    return unpacker;
+  }
+
+  /** Returns the place of a key, and sets `#lastRow`. */
+  #search(key: string): Place {
+    if (key === this.#lastKey) return this.#lastPlace;
+    this.#lastKey = key;
+    this.#lastPlace = this.order.search(key);
+    const row = this.order.getRow(this.#lastPlace);
+    this.#lastRow = row !== undefined && this.#compareKey(row, key) === 0 ? row : undefined;
+    this.#lastValue = undefined;
+    return this.#lastPlace;
+  }
+
+  #compareKey(row: Row, key: string): number {
+    const prefixFlag = Number(isReserved(key));
+    this.#storage.open(row, unpacker);
+    // No key sorts after those with the prefix.
+    return unpacker.number() - prefixFlag || unpacker.compareText(key, prefixFlag * RESERVED_PREFIX.length);
+  }
+}

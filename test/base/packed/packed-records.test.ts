@@ -1,0 +1,154 @@
+import { deepStrictEqual } from 'node:assert';
+import test from 'ava';
+import * as fc from 'fast-check';
+import { compareText } from '../../../src/base/lib/order.ts';
+import { type Key, key, nodeId } from '../../../src/base/model/ids.ts';
+import type { StoredRecord } from '../../../src/base/model/record.ts';
+import { RESERVED_PREFIX } from '../../../src/base/model/reserved-keys.ts';
+import { PackedRecords } from '../../../src/base/packed/packed-records.ts';
+import { RowStorage } from '../../../src/base/packed/row-storage.ts';
+
+/** With both halves of a surrogate pair, a byte order mark, and the edges of each encoding. */
+const unit = fc.constantFrom(...'\0ab\x7f\x80\xff\u0100\u0101\u0200\ud83d \ude00\ufeff\uffff'.split(''));
+const text = fc.oneof(
+  fc.string({ unit, maxLength: 8 }),
+  fc.tuple(fc.string({ unit, maxLength: 3 }), fc.nat(2_200)).map(([part, count]) => part.repeat(count)),
+  fc.string({ unit: 'grapheme', minLength: 30 }),
+  fc.string({ minLength: 30 }),
+);
+const anyKey = fc
+  .tuple(
+    fc.constantFrom('', '', 'a long common start/', RESERVED_PREFIX, RESERVED_PREFIX.slice(1)),
+    fc.string({ unit, maxLength: 3 }),
+  )
+  .map((parts) => key(parts.join('')));
+const number = fc.oneof(fc.integer({ min: -2, max: 300 }), fc.integer(), fc.maxSafeInteger());
+const plain = { noNullPrototype: true };
+const version = fc.record(
+  { counter: number, writer: number, incarnation: number, expired: fc.constant(true) },
+  { ...plain, requiredKeys: ['counter', 'writer', 'incarnation'] },
+);
+const lineage = fc.record(
+  { recent: fc.array(fc.record({ id: text, version }, plain), { maxLength: 3 }), forgotten: version },
+  { ...plain, requiredKeys: ['recent'] },
+);
+const anyRecord = fc.record(
+  { key: anyKey, version, value: fc.option(text), expires: number, lineage },
+  { ...plain, requiredKeys: ['key', 'version', 'value'] },
+) as fc.Arbitrary<StoredRecord>;
+
+const createRecord = (name: string, value: string | null): StoredRecord => ({
+  key: key(name),
+  version: { counter: 1, writer: nodeId(1), incarnation: 1 },
+  value,
+});
+
+/** Returns all that a table shows from a key on and below it, and the same of a `Map`. */
+function readBoth(table: PackedRecords, map: ReadonlyMap<Key, StoredRecord>, bound: string) {
+  const sorted = [...map.values()].sort((a, b) => compareText(a.key, b.key));
+  const [below, rest] = [
+    sorted.filter((one) => one.key < bound).reverse(),
+    sorted.filter((one) => one.key >= bound),
+  ];
+  const read = (rows: Iterable<number>) => Array.from(rows, (row) => table.getValueAt(row));
+  const values = (records: StoredRecord[]) => records.filter(({ value }) => value !== null);
+  const actual = [
+    [...table.values()].sort((a, b) => compareText(a.key, b.key)),
+    sorted.map((one) => table.get(one.key)),
+    ...(['all', 'marked'] as const).flatMap((which) => [
+      read(table.rowsFrom(bound, which)),
+      read(table.rowsDescending((one) => one < bound, which)),
+    ]),
+  ];
+  return [
+    [table.size, actual],
+    [map.size, [sorted, sorted, rest, below, values(rest), values(below)]],
+  ] as const;
+}
+
+test('a table equals a Map, with any texts and numbers', async (t) => {
+  const steps = fc.array(fc.tuple(anyRecord, fc.nat(60)), { maxLength: 150, size: 'max' });
+  await fc.assert(
+    fc.property(steps, anyKey, (changes, bound) => {
+      const [table, map] = [new PackedRecords(), new Map<Key, StoredRecord>()];
+      for (const [record, dice] of changes) {
+        deepStrictEqual(table.get(record.key), map.get(record.key));
+        if (dice === 60) for (const one of [table, map]) one.clear();
+        else if (dice < 20) t.is(table.delete(record.key) !== undefined, map.delete(record.key));
+        else {
+          deepStrictEqual(table.getVersionAt(table.set(record.key, record)), record.version);
+          map.set(record.key, record);
+        }
+      }
+      deepStrictEqual(...readBoth(table, map, bound));
+    }),
+    { seed: 1, numRuns: 30 },
+  );
+});
+
+const ORDERS: Record<string, (nth: number) => string> = {
+  ascending: (nth) => `key/${100_000 + nth}`,
+  descending: (nth) => `key/${200_000 - nth}`,
+  scattered: (nth) => `${['', 'tenant/', '\u4e00\u4e01', RESERVED_PREFIX][nth % 4]}${(nth * 7_919) % 10_007}`,
+  wide: (nth) => String.fromCharCode(0xf0 + (nth % 37), 0x4e00 + ((nth * 97) % 601), nth),
+};
+for (const [name, getKey] of Object.entries(ORDERS))
+  test(`a table of many blocks equals a Map while it grows and shrinks, with ${name} keys`, async (t) => {
+    const [table, map] = [new PackedRecords(), new Map<Key, StoredRecord>()];
+    const dice = await fc.sample(fc.noBias(fc.nat(99)), { seed: 2, numRuns: 997 });
+    // The share of keys that each round deletes. The last two delete a range, and all.
+    for (const [round, share] of [0, 30, 95, 10, 50, 100].entries()) {
+      for (let nth = 0; nth < 4_000; nth += 1) {
+        const die = dice[(nth + 31 * round) % dice.length] ?? 0;
+        const record = createRecord(getKey(nth), nth % 2_000 < 1_200 || die < 5 ? null : 'v'.repeat(die));
+        if ((round === 4 ? nth / 40 : die) < share) for (const one of [table, map]) one.delete(record.key);
+        else for (const one of [table, map]) one.set(record.key, record);
+      }
+      const [actual, expected] = readBoth(table, map, getKey(2_000));
+      t.true(JSON.stringify(actual) === JSON.stringify(expected), `round ${round}`);
+    }
+  });
+
+test('an iteration by rows yields each entry that stays once, while others come and go', (t) => {
+  const table = new PackedRecords();
+  const put = (name: string) => table.set(key(name), createRecord(name, name));
+  for (let nth = 0; nth < 600; nth += 1) put(`${nth % 2 === 0 ? 'stays' : 'goes'} ${nth}`);
+  const seen: string[] = [];
+  for (const one of table.keys()) {
+    seen.push(one);
+    table.delete(key(`goes ${600 - seen.length}`));
+    put(`comes ${seen.length}`);
+  }
+  t.is(seen.filter((one) => one.startsWith('stays')).length, 300);
+  t.is(new Set(seen).size, seen.length);
+});
+
+test('memory that deletions free serves values of other sizes', (t) => {
+  const table = new PackedRecords();
+  const TOTAL_BYTES = 8_000_000;
+  for (const length of [1_000, 2_500, 700, 300_000, 9_000]) {
+    const names = Array.from({ length: TOTAL_BYTES / length }, (_, nth) => `${length}/${nth}`);
+    for (const name of names) table.set(key(name), createRecord(name, 'v'.repeat(length)));
+    t.true(table.allocatedBytes < 1.5 * TOTAL_BYTES, `${table.allocatedBytes} with values of ${length}`);
+    // A few stay, which would hold on to every page if slots did not move.
+    for (const [nth, name] of names.entries()) if (nth % 50 > 0) table.delete(key(name));
+  }
+  t.true(Math.max(...table.rows()) < TOTAL_BYTES / 700 + 500);
+});
+
+test('a search reads few rows, and a walk over the values no tombstone', (t) => {
+  const table = new PackedRecords();
+  const name = (nth: number) => `queue/a long common start/${100_000 + nth}`;
+  for (let nth = 0; nth <= 5_000; nth += 1)
+    table.set(key(name(nth)), createRecord(name(nth), nth < 5_000 ? null : ''));
+  const { open } = RowStorage.prototype;
+  let openCount = 0;
+  RowStorage.prototype.open = function (...args) {
+    openCount += 1;
+    open.apply(this, args);
+  };
+  const found = [table.has(key(name(2_500))), ...table.rowsFrom(name(1_000), 'marked')];
+  RowStorage.prototype.open = open;
+  t.deepEqual(found, [true, 5_000]);
+  t.true(openCount <= 6, `${openCount}`);
+});
