@@ -41,5 +41,6 @@ async function store(count: number): Promise<void> {
 async function usedBytes(): Promise<number> {
   await new Promise((resolve) => setTimeout(resolve, 300));
   globalThis.gc?.();
-  return process.memoryUsage().heapUsed;
+  const { heapUsed, arrayBuffers } = process.memoryUsage();
+  return heapUsed + arrayBuffers;
 }

@@ -19,15 +19,15 @@ export const CONSISTENCY_MUTANTS: readonly Mutant[] = [
   {
     name: 'promise-forgotten-at-restart',
     file: 'src/store/node/replication/record-store.ts',
-    find: 'this.#promises = new Map(log.state.promises);',
-    replace: 'this.#promises = new Map();',
+    find: 'super(log);',
+    replace: 'super(log); log.state.promises.clear();',
     breaks: 'a restarted node has forgotten its promises',
   },
   {
     name: 'snapshot-without-promises',
-    file: 'src/store/node/durability/durable-state.ts',
-    find: '[[...this.promises.keys()], ',
-    replace: '[[] as Key[], ',
+    file: 'src/store/node/durability/key-entries.ts',
+    find: 'for (const row of promises.rows())',
+    replace: 'for (const row of promises.rows().take(0))',
     breaks: 'a snapshot drops the promises of the log that it replaces',
   },
   {

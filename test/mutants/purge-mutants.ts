@@ -123,8 +123,8 @@ export const EARLY_PURGE_MUTANTS: readonly Mutant[] = [
   {
     name: 'snapshot-without-dates',
     file: 'src/store/node/durability/tombstone-ages.ts',
-    find: 'return { date, keys:',
-    replace: 'return { date: date + 1_000_000, keys:',
+    find: 'return { date, listKeys:',
+    replace: 'return { date: date + 1_000_000, listKeys:',
     breaks: 'the age of a tombstone does not survive a restart',
   },
   {

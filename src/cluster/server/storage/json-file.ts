@@ -93,7 +93,10 @@ export class JsonFileEngine implements Engine {
       nextIndex: this.#nextIndex,
       keys: Object.fromEntries(keys),
       rest,
-      deleted: this.#state.tombstoneAges.listBatches().slice(0, -1),
+      deleted: this.#state.tombstoneAges
+        .listBatches()
+        .slice(0, -1)
+        .map(({ date, listKeys }) => ({ date, keys: [...listKeys()] })),
     };
     // An indent of one space keeps the file readable and small.
     return `${JSON.stringify(file, undefined, 1)}\n`;

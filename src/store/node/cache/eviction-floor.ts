@@ -1,3 +1,4 @@
+import { compareText } from '../../../base/lib/order.ts';
 import type { Key } from '../../../base/model/ids.ts';
 import type { StoredRecord } from '../../../base/model/record.ts';
 import { compareVersion, type Version } from '../../../base/model/version.ts';
@@ -6,9 +7,8 @@ import { EVICTION_SLICE, type LogEntry } from '../log-entry.ts';
 
 /** The `RecordStore` that has this floor. */
 interface Records {
-  keys(): readonly Key[];
-  getDurable(key: Key): StoredRecord | undefined;
-  getNewest(key: Key): StoredRecord | undefined;
+  findKeysUpTo(version: Version): Iterable<Key>;
+  getRemovable(key: Key): StoredRecord | undefined;
   purge(purge: Extract<LogEntry, { kind: 'purge' }>, effects: Effects): void;
 }
 
@@ -61,12 +61,13 @@ export class EvictionFloor {
     const store = this.#store;
     const keys: Key[] = [];
     let isComplete = true;
-    for (const key of store.keys()) {
-      const record = store.getNewest(key);
-      if (record === undefined || compareVersion(record.version, floor) > 0 || !mayBeReplaced(key)) continue;
-      if (record === store.getDurable(key) && keys.length < MAX_KEYS_PER_STEP) keys.push(key);
+    for (const key of store.findKeysUpTo(floor)) {
+      if (!mayBeReplaced(key)) continue;
+      if (keys.length < MAX_KEYS_PER_STEP && store.getRemovable(key) !== undefined) keys.push(key);
       else isComplete = false;
+      if (!isComplete && keys.length === MAX_KEYS_PER_STEP) break;
     }
+    keys.sort(compareText);
     for (const key of keys) effects.note({ kind: 'record-evicted', key });
     this.evict(keys, floor, effects);
     return isComplete;

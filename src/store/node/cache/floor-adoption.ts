@@ -1,13 +1,31 @@
-import { ShardedMap } from '../../../base/lib/sharded-map.ts';
 import type { Key, NodeId } from '../../../base/model/ids.ts';
 import type { Tick } from '../../../base/model/time.ts';
 import { compareVersion, type KeyVersion, type Version } from '../../../base/model/version.ts';
+import { PackedMap, type Packing } from '../../../base/packed/packed-map.ts';
+import { packVersion, unpackVersion } from '../../../base/packed/packed-records.ts';
 import type { Effects } from '../effect.ts';
 import { isMoved } from '../repair/handover.ts';
 import { FLOOR_KEY } from '../replication/ballot-floor.ts';
 import type { RecordStore } from '../replication/record-store.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
+
+interface Offer {
+  readonly senders: readonly NodeId[];
+  readonly version: Version;
+}
+
+const OFFER_PACKING: Packing<Key, Offer> = {
+  pack: (packer, { senders, version }) => {
+    packer.number(senders.length);
+    for (const sender of senders) packer.number(sender);
+    packVersion(packer, version);
+  },
+  unpack: (unpacker) => ({
+    senders: Array.from({ length: unpacker.number() }, () => unpacker.number() as NodeId),
+    version: unpackVersion(unpacker),
+  }),
+};
 
 /**
  * The receiving side of `FloorHandover`. An old replica hands over each key that moves: as its record if it has one,
@@ -21,10 +39,7 @@ export class FloorAdoption {
   readonly #store: RecordStore;
   readonly #quietTicks: number;
   /** Who has offered a key in this epoch, and its highest version. After a restart, more is evicted. */
-  readonly #offers = new ShardedMap<
-    Key,
-    { readonly senders: readonly NodeId[]; readonly version: Version }
-  >();
+  readonly #offers = new PackedMap(OFFER_PACKING);
   /** A floor keeps out the older records that are still to come. So none is adopted until these have stopped coming. */
   #wait: { readonly firstFloor: Version; until: number } | undefined;
 
@@ -49,7 +64,7 @@ export class FloorAdoption {
     this.#wait ??= { firstFloor: floor.version, until: now + this.#quietTicks };
     if (now < this.#wait.until) return [];
     const mayBeReplaced = (key: Key): boolean =>
-      !this.#isConfirmedBy(from, key) && this.#movesFrom(from, key);
+      this.#movesFrom(from, key) && !this.#isConfirmedBy(from, key);
     return this.#store.evictionFloor.adopt(floor.version, effects, mayBeReplaced) ? [floor] : [];
   }
 

@@ -1,5 +1,6 @@
 import { must, unreachable } from '../../../base/lib/assert.ts';
 import type { Tick } from '../../../base/model/time.ts';
+import { PackedRecords } from '../../../base/packed/packed-records.ts';
 import { Coordinator } from './coordinator/coordinator.ts';
 import { LogicalClock } from './coordinator/logical-clock.ts';
 import type { CoreEffects } from './effect.ts';
@@ -22,7 +23,7 @@ export class ClassicNode {
   readonly ring: MemberRing;
   readonly #core: CoreNode;
   readonly #effects: Loopback;
-  readonly #log = new RecordLog(new DurableRecords(), 0);
+  readonly #log = new RecordLog(new DurableRecords(new PackedRecords()), 0);
 
   constructor(options: DetectorOptions, now: Tick) {
     const { id, incarnation, settings } = options;

@@ -1,5 +1,6 @@
 import type { Key, NodeId } from '../../../base/model/ids.ts';
 import type { KeyVersion, Version } from '../../../base/model/version.ts';
+import { PackedMap } from '../../../base/packed/packed-map.ts';
 import type { CoreMessageOf } from '../core/message.ts';
 import type { Effects } from '../effect.ts';
 import type { PurgeLedger } from '../repair/purge-ledger.ts';
@@ -18,7 +19,7 @@ export class SuspectValues {
   readonly #store: RecordStore;
   readonly #ledger: PurgeLedger;
   /** The keys with a value that no peer has listed. */
-  readonly #unlisted = new Set<Key>();
+  readonly #unlisted = new PackedMap<Key, true>({ pack: () => {}, unpack: () => true });
   /** The intact peers that have listed all their keys, and have sent their purge history. */
   readonly #witnesses = new Set<NodeId>();
 
@@ -26,7 +27,7 @@ export class SuspectValues {
     this.#view = view;
     this.#store = store;
     this.#ledger = ledger;
-    for (const { key, value } of store.durableRecords()) if (value !== null) this.#unlisted.add(key);
+    for (const { key } of store.valuesFrom('')) this.#unlisted.set(key, true);
   }
 
   addListed(entries: readonly KeyVersion[]): void {
@@ -55,11 +56,10 @@ export class SuspectValues {
     if (this.#witnesses.has(peer)) return;
     this.#witnesses.add(peer);
     const store = this.#store;
-    for (const key of this.#unlisted) {
-      const record = store.getDurable(key);
-      if (record === undefined || store.getNewest(key) !== record || !this.mayBePurged(record.version))
-        continue;
+    for (const key of this.#unlisted.keys()) {
       if (!this.#view.getCurrentReplicas(key).includes(peer)) continue;
+      const record = store.getRemovable(key);
+      if (record === undefined || !this.mayBePurged(record.version)) continue;
       effects.note({ kind: 'value-refuted', key, version: record.version });
       store.drop(key, effects);
     }

@@ -1,10 +1,16 @@
+import { must } from '../../../base/lib/assert.ts';
+import { findPartitionPoint } from '../../../base/lib/lower-bound.ts';
 import type { Key } from '../../../base/model/ids.ts';
+import type { Row } from '../../../base/packed/column.ts';
+import { RankedRows } from '../../../base/packed/ranked-rows.ts';
 
 /** The tombstones between two dates of the log. */
 interface Batch {
   /** Infinity for the last batch, which no date follows yet. */
   date: number;
   size: number;
+  /** The highest rank of its tombstones. Infinity for the last batch. */
+  lastRank: number;
 }
 
 /**
@@ -12,15 +18,21 @@ interface Batch {
  * and the previous date, so a tombstone takes no space of its own for its age.
  */
 export class TombstoneAges {
-  /** Oldest first. */
-  readonly #batchByKey = new Map<Key, Batch>();
+  readonly #getKey: (row: Row) => Key;
+  /** Ranked in the order in which they came. */
+  readonly #rows = new RankedRows();
+  #lastRank = 0;
   /** The dated batches that are not empty, oldest first. */
-  readonly #dated = new Set<Batch>();
-  #undated: Batch = { date: Infinity, size: 0 };
+  #dated: Batch[] = [];
+  readonly #undated: Batch = { date: Infinity, size: 0, lastRank: Infinity };
   lastDate = 0;
 
+  constructor(getKey: (row: Row) => Key) {
+    this.#getKey = getKey;
+  }
+
   get isEmpty(): boolean {
-    return this.#batchByKey.size === 0;
+    return this.#rows.size === 0;
   }
 
   get hasUndated(): boolean {
@@ -29,25 +41,26 @@ export class TombstoneAges {
 
   /** The number of dates that still apply to a tombstone. */
   get dateCount(): number {
-    return this.#dated.size;
+    return this.#dated.length;
   }
 
-  add(key: Key): void {
-    this.#batchByKey.set(key, this.#undated);
+  add(row: Row): void {
+    this.#lastRank += 1;
+    this.#rows.add(row, this.#lastRank);
     this.#undated.size += 1;
   }
 
-  delete(key: Key): void {
-    const batch = this.#batchByKey.get(key);
-    if (batch === undefined) return;
-    this.#batchByKey.delete(key);
+  delete(row: Row): void {
+    const index = this.#findBatch(row);
+    if (!this.#rows.delete(row)) return;
+    const batch = this.#dated[index] ?? this.#undated;
     batch.size -= 1;
-    if (batch.size === 0) this.#dated.delete(batch);
+    if (batch.size === 0) this.#dated.splice(index, 1);
   }
 
   clear(): void {
-    this.#batchByKey.clear();
-    this.#dated.clear();
+    this.#rows.clear();
+    this.#dated = [];
     this.#undated.size = 0;
   }
 
@@ -56,24 +69,43 @@ export class TombstoneAges {
     if (date < this.lastDate) for (const batch of this.#dated) batch.date = Math.min(batch.date, date);
     this.lastDate = date;
     if (!this.hasUndated) return;
-    this.#undated.date = date;
-    this.#dated.add(this.#undated);
-    this.#undated = { date: Infinity, size: 0 };
+    this.#dated.push({ date, size: this.#undated.size, lastRank: this.#lastRank });
+    this.#undated.size = 0;
   }
 
   /** Yields the tombstones, oldest first. They may change between two of them. */
   *listOldestFirst(): Generator<{ readonly key: Key; readonly date: number }, undefined> {
-    for (const [key, { date }] of this.#batchByKey) yield { key, date };
+    for (const row of this.#rows.from())
+      yield { key: this.#getKey(row), date: (this.#dated[this.#findBatch(row)] ?? this.#undated).date };
   }
 
-  /** Returns the tombstones by date, oldest first, and then the undated ones. Nothing if none has a date. */
-  listBatches(): readonly { readonly date: number; readonly keys: readonly Key[] }[] {
-    if (this.#dated.size === 0) return [];
-    const keys = [...this.#batchByKey.keys()];
-    let end = 0;
-    return [...this.#dated, this.#undated].map(({ date, size }) => {
-      end += size;
-      return { date, keys: keys.slice(end - size, end) };
+  /**
+   * Returns the tombstones by date, oldest first, and then the undated ones. Nothing if none has a date. `listKeys`
+   * may be called later, and then yields those that remain.
+   */
+  listBatches(): readonly { readonly date: number; readonly listKeys: () => Iterable<Key> }[] {
+    if (this.#dated.length === 0) return [];
+    const batches = [...this.#dated, { ...this.#undated, lastRank: this.#lastRank }];
+    return batches.map(({ date, lastRank }, index) => {
+      const rankBefore = batches[index - 1]?.lastRank ?? 0;
+      return { date, listKeys: () => this.#listKeys(rankBefore, lastRank) };
     });
+  }
+
+  *#listKeys(rankBefore: number, lastRank: number): Iterable<Key> {
+    const rows = this.#rows;
+    for (const row of rows.from((other) => rows.getRank(other) <= rankBefore)) {
+      if (rows.getRank(row) > lastRank) return;
+      yield this.#getKey(row);
+    }
+  }
+
+  /** Returns the number of dated batches for an undated tombstone. */
+  #findBatch(row: Row): number {
+    const rank = this.#rows.getRank(row);
+    return findPartitionPoint(
+      this.#dated.length,
+      (index) => must(this.#dated[index], 'batch').lastRank < rank,
+    );
   }
 }

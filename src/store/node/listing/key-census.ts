@@ -48,9 +48,9 @@ export class KeyCensus {
   scan(ring: Ring, maxKeys: number): boolean {
     if (ring !== this.#ring) this.#reset(ring);
     for (let count = 0; this.#scannedSliceCount < SLICES && count < maxKeys; this.#scannedSliceCount += 1) {
-      const keys = this.#state.getSlices().getKeys(this.#scannedSliceCount);
-      for (const key of keys) this.#count(this.#state.records.get(key), 1);
-      count += keys.length;
+      const rows = this.#state.getSlices().getRows(this.#scannedSliceCount);
+      for (const row of rows) this.#count(this.#state.records.getValueAt(row), 1);
+      count += rows.length;
     }
     return this.#scannedSliceCount === SLICES;
   }
@@ -59,13 +59,13 @@ export class KeyCensus {
    * Returns the ranges of which this node is a replica or holds keys. `scan` must have returned true.
    * @param expired stored values to leave out
    */
-  listRanges(expired: readonly StoredRecord[]): readonly RangeCount[] {
-    for (const record of expired) this.#count(record, -1);
-    const ranges = [...this.#ranges.values()]
-      .filter(({ replicas, keys }) => keys > 0 || replicas.includes(this.#self))
-      .map((range) => ({ ...range }));
-    for (const record of expired) this.#count(record, 1);
-    return ranges;
+  listRanges(expired: Iterable<StoredRecord>): readonly RangeCount[] {
+    const copies = new Map(this.#ranges.values().map((range) => [range, { ...range }]));
+    for (const record of expired) {
+      const range = this.#findRange(record);
+      if (range !== undefined) addRecord(must(copies.get(range), 'the copy of a range'), record, -1);
+    }
+    return [...copies.values()].filter(({ replicas, keys }) => keys > 0 || replicas.includes(this.#self));
   }
 
   #reset(ring: Ring | undefined): void {
@@ -80,9 +80,18 @@ export class KeyCensus {
   }
 
   #count(record: StoredRecord | undefined, sign: 1 | -1): void {
-    if (this.#ring === undefined || record === undefined || record.value === null) return;
-    const range = must(this.#rangeByArc[this.#ring.findArc(record.key)], 'the range of a key');
-    if (!isReserved(record.key)) range.keys += sign;
-    range.digest ^= computeChange(record.key, undefined, record.version).high;
+    const range = record && this.#findRange(record);
+    if (record !== undefined && range !== undefined) addRecord(range, record, sign);
   }
+
+  /** Returns undefined for a record that does not count. */
+  #findRange({ key, value }: StoredRecord): RangeCount | undefined {
+    if (this.#ring === undefined || value === null) return undefined;
+    return must(this.#rangeByArc[this.#ring.findArc(key)], 'the range of a key');
+  }
+}
+
+function addRecord(range: RangeCount, { key, version }: StoredRecord, sign: 1 | -1): void {
+  if (!isReserved(key)) range.keys += sign;
+  range.digest ^= computeChange(key, undefined, version).high;
 }

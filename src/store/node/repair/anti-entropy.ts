@@ -331,8 +331,7 @@ export class AntiEntropy {
   #dropDeletedValue(key: Key, effects: Effects): boolean {
     const record = this.#store.getDurable(key);
     if (record === undefined || record.value === null) return false;
-    // A newer record is waiting to become durable. Dropping the key would lose that write too.
-    if (this.#store.getNewest(key) !== record) return true;
+    if (this.#store.getRemovable(key) === undefined) return true;
     effects.note({ kind: 'value-refuted', key, version: record.version });
     this.#store.drop(key, effects);
     return true;

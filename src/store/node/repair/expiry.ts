@@ -1,7 +1,9 @@
 import type { Key, NodeId } from '../../../base/model/ids.ts';
-import { isExpired, recordAt, type StoredRecord } from '../../../base/model/record.ts';
+import { recordAt, type StoredRecord } from '../../../base/model/record.ts';
 import type { Tick } from '../../../base/model/time.ts';
 import { compareVersion } from '../../../base/model/version.ts';
+import type { Row } from '../../../base/packed/column.ts';
+import type { RankedRows } from '../../../base/packed/ranked-rows.ts';
 import type { WallClock } from '../clock/wall-clock.ts';
 import type { Effects } from '../effect.ts';
 import type { Repropose } from '../replication/consensus-register.ts';
@@ -27,10 +29,10 @@ export class Expiry {
   readonly #repropose: Repropose;
   readonly #settings: Settings;
   readonly #clock: WallClock;
-  /** The keys of durable values with a time to live, by the start of the interval in which they expire. */
-  readonly #keysByInterval = new Map<number, Set<Key>>();
-  /** Keys that may have expired, and are waiting to be processed. */
-  readonly #dueKeys: Key[] = [];
+  /** The durable values with a time to live, ranked by its end. */
+  readonly #expiries: RankedRows;
+  /** The pass over the expired values, if it needs more than one step. */
+  #pass: Iterator<Row, undefined> | undefined;
   #isScheduled = false;
 
   constructor(
@@ -49,23 +51,16 @@ export class Expiry {
     this.#store = store;
     this.#stabilizer = stabilizer;
     this.#repropose = repropose;
-    for (const record of store.findRecords(({ expires }) => expires !== undefined)) this.#track(record);
-    store.addListener(
-      (_key, before, after) => {
-        this.#untrack(before);
-        this.#track(after);
-      },
-      () => this.#keysByInterval.clear(),
-    );
+    this.#expiries = store.log.state.getExpiries();
   }
 
   /** Called at startup and after records have become durable. The timer runs only while a value can expire. */
   schedule(effects: Effects): void {
-    if (this.#isScheduled || this.#keysByInterval.size === 0) return;
+    if (this.#isScheduled || this.#expiries.size === 0) return;
     this.#isScheduled = true;
     // Batches have the same size and spacing as those of rebalancing.
     const { stabilizeDelayTicks, expiryIntervalTicks } = this.#settings;
-    effects.setTimer(TIMERS.expiry, this.#dueKeys.length > 0 ? stabilizeDelayTicks : expiryIntervalTicks);
+    effects.setTimer(TIMERS.expiry, this.#pass === undefined ? expiryIntervalTicks : stabilizeDelayTicks);
   }
 
   /** Processes one batch of keys. Batching keeps a mass expiry from blocking client requests. */
@@ -73,42 +68,28 @@ export class Expiry {
     this.#isScheduled = false;
     // A node that is cut off would not notice that its clock runs fast.
     const isClockChecked = this.#clock.status === 'confirmed' && now <= this.#clock.freshUntil;
-    if (this.#dueKeys.length === 0 && isClockChecked)
-      for (const [start, keys] of this.#keysByInterval)
-        if (start <= this.#clock.read(now)) for (const key of keys) this.#dueKeys.push(key);
-    for (const key of this.#dueKeys.splice(-this.#settings.offersAtOnce)) this.#expire(key, now, effects);
+    if (isClockChecked) this.#pass ??= this.#findExpired(this.#clock.read(now));
+    const { records } = this.#store.log.state;
+    const keys: Key[] = [];
+    while (this.#pass !== undefined && keys.length < this.#settings.offersAtOnce) {
+      const row = this.#pass.next().value;
+      if (row === undefined) this.#pass = undefined;
+      else keys.push(records.getKeyAt(row));
+    }
+    for (const key of keys) this.#expire(key, now, effects);
     this.schedule(effects);
   }
 
-  /** Returns the durable values that have expired by `date`, but have no tombstone yet. */
-  listExpired(date: Tick): readonly StoredRecord[] {
-    const expired: StoredRecord[] = [];
-    for (const [start, keys] of this.#keysByInterval) {
-      if (start > date) continue;
-      for (const key of keys) {
-        const record = this.#store.log.state.records.get(key);
-        if (record !== undefined && isExpired(record, date)) expired.push(record);
-      }
+  /** Yields the durable values that have expired by `date`, but have no tombstone yet. */
+  *listExpired(date: Tick): Iterable<StoredRecord> {
+    for (const row of this.#findExpired(date)) yield this.#store.log.state.records.getValueAt(row);
+  }
+
+  *#findExpired(date: Tick): Generator<Row, undefined> {
+    for (const row of this.#expiries.from()) {
+      if (this.#expiries.getRank(row) > date) return;
+      yield row;
     }
-    return expired;
-  }
-
-  #track(record: StoredRecord | undefined): void {
-    if (record?.expires === undefined) return;
-    const start = this.#findIntervalStart(record.expires);
-    this.#keysByInterval.set(start, (this.#keysByInterval.get(start) ?? new Set<Key>()).add(record.key));
-  }
-
-  #untrack(record: StoredRecord | undefined): void {
-    if (record?.expires === undefined) return;
-    const start = this.#findIntervalStart(record.expires);
-    const keys = this.#keysByInterval.get(start);
-    keys?.delete(record.key);
-    if (keys?.size === 0) this.#keysByInterval.delete(start);
-  }
-
-  #findIntervalStart(time: Tick): number {
-    return time - (time % this.#settings.expiryIntervalTicks);
   }
 
   #expire(key: Key, now: Tick, effects: Effects): void {

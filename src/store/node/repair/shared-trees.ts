@@ -2,7 +2,7 @@ import { assert } from '../../../base/lib/assert.ts';
 import { compareText } from '../../../base/lib/order.ts';
 import type { Key, NodeId } from '../../../base/model/ids.ts';
 import type { StoredRecord } from '../../../base/model/record.ts';
-import { type KeyVersion, listVersions, type Version } from '../../../base/model/version.ts';
+import type { KeyVersion, Version } from '../../../base/model/version.ts';
 import type { ReplicaPlacement } from '../core/ring/ring.ts';
 import type { RecordStore } from '../replication/record-store.ts';
 import type { RingView } from '../ring/ring-view.ts';
@@ -70,10 +70,9 @@ export class SharedTrees {
       this.#pendingChanges.clear();
     }
     for (let keyCount = 0; this.#builtSliceCount < SLICES && keyCount < maxKeys; this.#builtSliceCount += 1) {
-      const keys = this.#slices.getKeys(this.#builtSliceCount);
-      for (const key of keys)
-        this.#applyChange(key, { before: undefined, after: this.#store.getDurable(key)?.version });
-      keyCount += keys.length;
+      const entries = this.#store.listSlice(this.#builtSliceCount);
+      for (const { key, version } of entries) this.#applyChange(key, { before: undefined, after: version });
+      keyCount += entries.length;
     }
     return this.#builtSliceCount === SLICES;
   }
@@ -87,13 +86,13 @@ export class SharedTrees {
 
   /** Returns how many keys this node has in a slice. */
   countKeys(slice: number): number {
-    return this.#slices.getKeys(slice).length;
+    return this.#slices.countRows(slice);
   }
 
   /** Returns the keys and versions in a slice that this node shares with `peer`, sorted by key. */
   entries(slice: number, peer: NodeId): readonly KeyVersion[] {
-    const sharedKeys = this.#slices.getKeys(slice).filter((key) => this.#isShared(key, peer));
-    return listVersions(sharedKeys.sort(compareText), (key) => this.#store.getDurable(key)?.version);
+    const shared = this.#store.listSlice(slice).filter(({ key }) => this.#isShared(key, peer));
+    return shared.sort((a, b) => compareText(a.key, b.key));
   }
 
   #applyPendingChanges(): void {

@@ -1,56 +1,47 @@
-import type { Key } from '../../../base/model/ids.ts';
-import { sliceOfKey } from './hash-tree.ts';
+import { must } from '../../../base/lib/assert.ts';
+import { Column, type Row } from '../../../base/packed/column.ts';
 
-interface Slice {
-  keys: Key[];
-  /** The number of removals since the last cleanup. Until then, `keys` may have stale or repeated entries. */
-  staleCount: number;
-}
+/** Ends a list, and stands before its first row. */
+const NO_ROW = -1;
 
-/** A slice is cleaned up when its stale entries exceed half of all entries by this many. */
-const STALE_SLACK = 16;
-
-/**
- * Indexes a node's keys by slice (hash bucket), so that anti-entropy can list one slice quickly. It uses
- * arrays, which take a third of the memory of sets, and deletes from them lazily.
- */
+/** The rows of a node's records by slice (hash bucket), so that anti-entropy can list one slice quickly. */
 export class SliceIndex {
-  readonly #slices = new Map<number, Slice>();
-  readonly #isStored: (key: Key) => boolean;
+  /** Each slice is a doubly linked list. */
+  readonly #slices = new Map<number, { first: Row; count: number }>();
+  readonly #next = new Column();
+  readonly #previous = new Column();
 
-  constructor(isStored: (key: Key) => boolean) {
-    this.#isStored = isStored;
+  add(sliceNumber: number, row: Row): void {
+    const slice = this.#slices.getOrInsertComputed(sliceNumber, () => ({ first: NO_ROW, count: 0 }));
+    this.#next.set(row, slice.first);
+    this.#previous.set(row, NO_ROW);
+    if (slice.first !== NO_ROW) this.#previous.set(slice.first, row);
+    slice.first = row;
+    slice.count += 1;
   }
 
-  /** Adds a key that was not stored before. */
-  add(key: Key): void {
-    const slice = this.#slices.get(sliceOfKey(key));
-    if (slice === undefined) this.#slices.set(sliceOfKey(key), { keys: [key], staleCount: 0 });
-    else slice.keys.push(key);
+  remove(sliceNumber: number, row: Row): void {
+    const slice = must(this.#slices.get(sliceNumber), 'the slice of a row');
+    const [previous, next] = [this.#previous.get(row), this.#next.get(row)];
+    if (previous === NO_ROW) slice.first = next;
+    else this.#next.set(previous, next);
+    if (next !== NO_ROW) this.#previous.set(next, previous);
+    slice.count -= 1;
   }
 
-  /** Notes that a key is no longer stored. */
-  remove(key: Key): void {
-    const slice = this.#slices.get(sliceOfKey(key));
-    if (slice === undefined) return;
-    slice.staleCount += 1;
-    if (slice.staleCount > STALE_SLACK + slice.keys.length / 2) this.#removeStale(slice);
+  countRows(sliceNumber: number): number {
+    return this.#slices.get(sliceNumber)?.count ?? 0;
   }
 
-  /** Returns the distinct keys of a slice, in no particular order. */
-  getKeys(sliceNumber: number): readonly Key[] {
-    const slice = this.#slices.get(sliceNumber);
-    if (slice === undefined) return [];
-    if (slice.staleCount > 0) this.#removeStale(slice);
-    return slice.keys;
+  /** In no particular order. */
+  getRows(sliceNumber: number): readonly Row[] {
+    const rows: Row[] = [];
+    const first = this.#slices.get(sliceNumber)?.first ?? NO_ROW;
+    for (let row = first; row !== NO_ROW; row = this.#next.get(row)) rows.push(row);
+    return rows;
   }
 
   clear(): void {
     this.#slices.clear();
-  }
-
-  #removeStale(slice: Slice): void {
-    slice.keys = [...new Set(slice.keys.filter(this.#isStored))];
-    slice.staleCount = 0;
   }
 }

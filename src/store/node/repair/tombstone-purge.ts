@@ -11,6 +11,7 @@ import { estimateBytes } from '../replication/memory-estimate.ts';
 import type { RecordStore } from '../replication/record-store.ts';
 import type { Settings } from '../settings.ts';
 import { TIMERS } from '../timer.ts';
+import { LOCK_CELLS } from '../transactions/cell.ts';
 import { sliceOfKey } from './hash-tree.ts';
 import type { PurgeFloors } from './purge-floors.ts';
 import { intersectHistories, type PurgeHistory } from './purge-history.ts';
@@ -69,7 +70,10 @@ export class TombstonePurge {
     this.#ages = state.tombstoneAges;
     const isLockTombstone = (record: StoredRecord): boolean =>
       record.value === null && state.isLock(record.key);
-    for (const { key } of store.findRecords(isLockTombstone)) this.#newLocks.add(key);
+    for (const { key, value } of store.recordsFrom(state.cellPrefix + LOCK_CELLS)) {
+      if (!state.isLock(key)) break;
+      if (value === null) this.#newLocks.add(key);
+    }
     store.addListener(
       (key, before, after) => {
         // Any change of a key restarts its wait.
@@ -127,7 +131,7 @@ export class TombstonePurge {
       const tombstone = rest.tombstones.next().value;
       const life = tombstone && sweep.findEndedLife(tombstone.date);
       if (tombstone === undefined || life === undefined) break;
-      const record = this.#getIdleRecord(tombstone.key);
+      const record = this.#parts.store.getRemovable(tombstone.key);
       if (record !== undefined && sweep.judge(record, sliceOfKey(record.key), tombstone.date, life))
         purged.push(record);
     }
@@ -164,7 +168,7 @@ export class TombstonePurge {
     const purged: StoredRecord[] = [];
     for (const [key, seenAt] of this.#lockSeenAt) {
       if (seenAt > latest) break;
-      const record = this.#getIdleRecord(key);
+      const record = this.#parts.store.getRemovable(key);
       if (record !== undefined && !comparisons.differs(sliceOfKey(key))) purged.push(record);
     }
     this.#purge(purged, now, effects);
@@ -189,12 +193,6 @@ export class TombstonePurge {
       hintLifeTicks,
       (SETTLING_INTERVALS + SETTLING_CYCLES * peerCount) * antiEntropyIntervalTicks,
     );
-  }
-
-  /** Returns undefined if a newer record is waiting to become durable, because purging would lose that write. */
-  #getIdleRecord(key: Key): StoredRecord | undefined {
-    const record = this.#parts.store.getDurable(key);
-    return this.#parts.store.getNewest(key) === record ? record : undefined;
   }
 
   /** Removes the tombstones, and raises the floors of their slices: the versions up to which records are refused. */

@@ -13,6 +13,7 @@ import type { Message } from '../message.ts';
 import type { Settings } from '../settings.ts';
 import { FLOOR_KEY } from './ballot-floor.ts';
 import { hasMarks } from './lineage.ts';
+import { compareRecords } from './newest-record.ts';
 import type { RecordStore } from './record-store.ts';
 import type { KnownVersions, PurgeGuard } from './version-check.ts';
 import { checkVersion, findKnownVersions, highestKnownVersion } from './version-check.ts';
@@ -64,7 +65,7 @@ export class ClusterReplica extends Replica {
     const evicted = durableRecord === undefined ? tombstone : undefined;
     // A record that is on its way to the disk may be below the floor, and will take its place.
     const record = evicted === undefined ? durableRecord : (store.getNewest(key) ?? evicted);
-    const isLogged = earlierReply?.kind === 'fetched' && earlierReply.record?.version === record?.version;
+    const isLogged = earlierReply?.kind === 'fetched' && compareRecords(earlierReply.record, record) === 0;
     const notes = isLogged ? [] : [createReadNote(request, key, record)];
     const reply: Message = { kind: 'fetched', request, record };
     // The spread goes last, because V8 builds such objects much faster.

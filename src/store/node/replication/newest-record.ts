@@ -23,7 +23,7 @@ export function findNewestRecord(
 }
 
 /** Compares records by version. A missing record sorts first. */
-function compareRecords(a: StoredRecord | undefined, b: StoredRecord | undefined): number {
+export function compareRecords(a: StoredRecord | undefined, b: StoredRecord | undefined): number {
   if (a === undefined || b === undefined) return (a === undefined ? 0 : 1) - (b === undefined ? 0 : 1);
   return compareVersion(a.version, b.version);
 }

@@ -1,22 +1,16 @@
-import { findPartitionPoint } from '../../../base/lib/lower-bound.ts';
 import type { Key } from '../../../base/model/ids.ts';
 import { isSelected, type Selection } from '../../../base/model/watch-event.ts';
+import type { Row } from '../../../base/packed/column.ts';
+import type { PackedRecords } from '../../../base/packed/packed-records.ts';
+import { RankedRows } from '../../../base/packed/ranked-rows.ts';
 
 interface Change {
   readonly number: number;
   readonly key: Key;
 }
 
-/** The keys that a replica has now. Implemented by `SortedTexts`. */
-interface KeyIndex {
-  toArray(): readonly Key[];
-  from(start: string): Iterable<Key>;
-}
-
-/** Up to this many changes are searched without the index. */
+/** Up to this many changes are searched without the order of the keys. */
 const FEW_CHANGES = 64;
-/** The log is compacted when stale entries outnumber current ones by this many. */
-const STALE_SLACK = 64;
 
 /**
  * Numbers the changes to a replica's records, so that a watch can ask which keys have changed since a given
@@ -25,20 +19,20 @@ const STALE_SLACK = 64;
  * Source: Apache CouchDB's by-sequence index, which backs `_changes`.
  */
 export class ChangeLog {
-  readonly #index: KeyIndex;
+  readonly #records: PackedRecords;
   readonly #hasRecord: (key: Key) => boolean;
-  /** The sorted keys from before the log began. Until one of them changes, its number is its index plus 1. */
-  #firstKeys: readonly Key[];
-  readonly #latestNumberByKey = new Map<Key, number>();
-  /** Sorted by number. Entries that are not the latest for their key are stale, and are removed lazily. */
-  #changes: Change[] = [];
+  /** All rows, ranked by the number of their latest change. */
+  readonly #rows = new RankedRows();
+  /** The keys from before the log began have the numbers up to this one, in their order, until they change. */
+  readonly #firstKeyCount: number;
   #lastNumber: number;
 
-  constructor(index: KeyIndex, hasRecord: (key: Key) => boolean) {
-    this.#index = index;
+  constructor(records: PackedRecords, hasRecord: (key: Key) => boolean) {
+    this.#records = records;
     this.#hasRecord = hasRecord;
-    this.#firstKeys = index.toArray();
-    this.#lastNumber = this.#firstKeys.length;
+    this.#rows.rankInOrder(records.order);
+    this.#firstKeyCount = records.size;
+    this.#lastNumber = records.size;
   }
 
   /** The number of the latest change. */
@@ -46,24 +40,20 @@ export class ChangeLog {
     return this.#lastNumber;
   }
 
-  add(key: Key): void {
+  add(row: Row): void {
     this.#lastNumber += 1;
-    this.#latestNumberByKey.set(key, this.#lastNumber);
-    this.#changes.push({ number: this.#lastNumber, key });
-    if (this.#changes.length > 2 * this.#latestNumberByKey.size + STALE_SLACK)
-      this.#changes = this.#changes.filter((change) => this.#isLatest(change));
+    this.#rows.delete(row);
+    this.#rows.add(row, this.#lastNumber);
   }
 
-  /** Forgets a key whose record was dropped. */
-  remove(key: Key): void {
-    this.#latestNumberByKey.delete(key);
+  /** Forgets a row whose record was dropped. */
+  remove(row: Row): void {
+    this.#rows.delete(row);
   }
 
   /** Forgets all keys. The numbers go on rising. */
   clear(): void {
-    this.#latestNumberByKey.clear();
-    this.#changes = [];
-    this.#firstKeys = [];
+    this.#rows.clear();
   }
 
   /**
@@ -86,39 +76,42 @@ export class ChangeLog {
 
   /** Yields changes in the order of their numbers. The cost is bounded by the number of selected keys. */
   *#findChanges(after: number, selection: Selection): Iterable<Change> {
-    if (after < this.#firstKeys.length) yield* this.#findUnchangedKeys(after, selection);
-    const changes = this.#changes;
-    const start = findPartitionPoint(changes.length, (index) => (changes[index]?.number ?? 0) <= after);
+    if (after >= this.#lastNumber) return;
+    if (after < this.#firstKeyCount) yield* this.#findUnchangedKeys(after, selection);
+    const start = Math.max(after, this.#firstKeyCount);
     // Walk the log and the selected keys side by side. Whichever ends first has shown all changes.
     const candidates =
-      changes.length - start > FEW_CHANGES
-        ? this.#index.from(selection.prefix)[Symbol.iterator]()
+      this.#lastNumber - start > FEW_CHANGES
+        ? this.#records.rowsFrom(selection.prefix)[Symbol.iterator]()
         : undefined;
     const selected: Change[] = [];
-    for (let index = start; index < changes.length; index += 1) {
-      const change = changes[index] as Change;
-      if (isSelected(change.key, selection) && this.#isLatest(change)) yield change;
+    for (const row of this.#rows.from((other) => this.#rows.getRank(other) <= start)) {
+      const change = this.#getChange(row);
+      if (isSelected(change.key, selection)) yield change;
       if (candidates === undefined) continue;
-      const { done, value: key } = candidates.next();
-      if (done === true || !isSelected(key, selection))
+      const next = candidates.next();
+      const candidate = next.done === true ? undefined : this.#getChange(next.value);
+      if (candidate === undefined || !isSelected(candidate.key, selection))
         return yield* selected
           .filter(({ number }) => number > change.number)
           .sort((a, b) => a.number - b.number);
-      selected.push({ key, number: this.#latestNumberByKey.get(key) ?? 0 });
+      if (candidate.number > change.number) selected.push(candidate);
     }
   }
 
   *#findUnchangedKeys(after: number, selection: Selection): Iterable<Change> {
-    const keys = this.#firstKeys;
-    const start = findPartitionPoint(keys.length, (index) => (keys[index] as Key) < selection.prefix);
-    for (let index = Math.max(start, after); ; index += 1) {
-      const key = keys[index];
-      if (key === undefined || !isSelected(key, selection)) return;
-      if (!this.#latestNumberByKey.has(key)) yield { key, number: index + 1 };
+    const isBefore = (row: Row): boolean => {
+      const { key, number } = this.#getChange(row);
+      return number <= after || (number <= this.#firstKeyCount && key < selection.prefix);
+    };
+    for (const row of this.#rows.from(isBefore)) {
+      const change = this.#getChange(row);
+      if (change.number > this.#firstKeyCount || !isSelected(change.key, selection)) return;
+      yield change;
     }
   }
 
-  #isLatest({ number, key }: Change): boolean {
-    return this.#latestNumberByKey.get(key) === number;
+  #getChange(row: Row): Change {
+    return { key: this.#records.getKeyAt(row), number: this.#rows.getRank(row) };
   }
 }

@@ -88,13 +88,13 @@ export class Followers {
   get #changeLog(): ChangeLog {
     if (this.#cachedChangeLog !== undefined) return this.#cachedChangeLog;
     const changeLog = new ChangeLog(
-      this.#store.log.state.getSortedKeys(),
+      this.#store.log.state.records,
       (key) => this.#store.getDurable(key) !== undefined,
     );
     this.#store.addListener(
-      (key, _previousRecord, newRecord) => {
-        if (newRecord === undefined) changeLog.remove(key);
-        else changeLog.add(key);
+      (_key, _previousRecord, newRecord, row) => {
+        if (newRecord === undefined) changeLog.remove(row);
+        else changeLog.add(row);
       },
       () => changeLog.clear(),
     );

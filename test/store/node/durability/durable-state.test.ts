@@ -47,7 +47,8 @@ test('a snapshot that is read after later entries holds no old value, and leads 
   const entries = [...snapshot];
   t.deepEqual(
     entries.flatMap((entry) => (entry.kind === 'put' ? [entry.record.value] : [])),
-    ['v5', 'v3'],
+    // The new key has taken the row of the dropped one.
+    ['v5', 'v6', 'v3'],
   );
   t.deepEqual(applyLog([...entries, ...later]).toEntries(), state.toEntries());
 });

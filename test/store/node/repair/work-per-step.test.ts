@@ -1,6 +1,6 @@
 /** A step takes no simulated time, so no checker of a trace sees one that is too long. These tests count its work. */
 import test from 'ava';
-import { SortedTexts } from '../../../../src/base/lib/sorted-texts.ts';
+import { PackedRecords } from '../../../../src/base/packed/packed-records.ts';
 import { simulate } from '../../../../src/runner/run/simulate.ts';
 import { DurableState } from '../../../../src/store/node/durability/durable-state.ts';
 import { Node } from '../../../../src/store/node/node.ts';
@@ -40,12 +40,12 @@ const endStep = () => {
 };
 observe(RecordStore.prototype, 'getDurable', countLookup);
 observe(RingView.prototype, 'getReplicas', countLookup);
-observe(SortedTexts.prototype, 'delete', countLookup);
+for (const name of ['delete', 'getVersionAt']) observe(PackedRecords.prototype, name, countLookup);
 const { addListener } = DurableState.prototype;
 DurableState.prototype.addListener = function (onChanged, onCleared) {
-  const countChange: typeof onChanged = (key, before, after) => {
+  const countChange: typeof onChanged = (key, before, after, row) => {
     if (after === undefined) countLookup();
-    onChanged(key, before, after);
+    onChanged(key, before, after, row);
   };
   addListener.call(this, countChange, onCleared);
 };

@@ -1,22 +1,35 @@
-import { ShardedMap } from '../../../../base/lib/sharded-map.ts';
-import { SortedTexts } from '../../../../base/lib/sorted-texts.ts';
 import type { Key } from '../../../../base/model/ids.ts';
 import type { StoredRecord } from '../../../../base/model/record.ts';
 import type { RecordEntry } from '../effect.ts';
+
+/** A map of records, sorted by key. It returns copies. Each key has a row: a number by which indexes refer to it. */
+export interface RecordTable {
+  readonly size: number;
+  get(key: Key): StoredRecord | undefined;
+  /** Returns the key's row, as `delete` does. */
+  set(key: Key, record: StoredRecord): number;
+  delete(key: Key): number | undefined;
+  /** Yields the keys at or after `start`, in code-unit order. No key may come or go meanwhile. */
+  keysFrom(start: string): Iterable<Key>;
+  clear(): void;
+}
 
 /** Called after a durable record was added, replaced or removed. */
 export type RecordListener = (
   key: Key,
   previousRecord: StoredRecord | undefined,
   newRecord: StoredRecord | undefined,
+  row: number,
 ) => void;
 
 /** The records that the durable entries of the log lead to. */
-export class DurableRecords {
-  readonly records = new ShardedMap<Key, StoredRecord>();
+export class DurableRecords<Table extends RecordTable = RecordTable> {
+  readonly records: Table;
   readonly #listeners: { readonly onChanged: RecordListener; readonly onCleared: () => void }[] = [];
-  /** Built at its first use, and then kept current. */
-  #sortedKeys: SortedTexts<Key> | undefined;
+
+  constructor(records: Table) {
+    this.records = records;
+  }
 
   apply(entry: RecordEntry): void {
     if (entry.kind === 'put') this.setRecord(entry.record.key, entry.record);
@@ -31,37 +44,19 @@ export class DurableRecords {
     this.#listeners.push({ onChanged, onCleared });
   }
 
-  get hasSortedKeys(): boolean {
-    return this.#sortedKeys !== undefined;
-  }
-
-  getSortedKeys(): SortedTexts<Key> {
-    if (this.#sortedKeys !== undefined) return this.#sortedKeys;
-    const sortedKeys = new SortedTexts(this.records.keys());
-    this.addListener(
-      (key, before, after) => {
-        if (after === undefined) sortedKeys.delete(key);
-        else if (before === undefined) sortedKeys.add(key);
-      },
-      () => sortedKeys.clear(),
-    );
-    this.#sortedKeys = sortedKeys;
-    return sortedKeys;
-  }
-
   protected setRecord(key: Key, newRecord: StoredRecord | undefined): void {
     const previousRecord = this.records.get(key);
-    if (newRecord === undefined) this.records.delete(key);
-    else this.records.set(key, newRecord);
-    this.onRecordChanged(key, previousRecord, newRecord);
+    const row = newRecord === undefined ? this.records.delete(key) : this.records.set(key, newRecord);
+    if (row !== undefined) this.onRecordChanged(key, previousRecord, newRecord, row);
   }
 
   protected onRecordChanged(
     key: Key,
     previous: StoredRecord | undefined,
     current: StoredRecord | undefined,
+    row: number,
   ): void {
-    for (const { onChanged } of this.#listeners) onChanged(key, previous, current);
+    for (const { onChanged } of this.#listeners) onChanged(key, previous, current, row);
   }
 
   protected clearRecords(): void {

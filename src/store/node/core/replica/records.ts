@@ -1,7 +1,6 @@
 import { assert } from '../../../../base/lib/assert.ts';
 import { ChurnMap } from '../../../../base/lib/churn-map.ts';
-import { compareText } from '../../../../base/lib/order.ts';
-import { mergeSorted } from '../../../../base/lib/sorted-texts.ts';
+import { compareText, mergeSorted } from '../../../../base/lib/order.ts';
 import type { Key } from '../../../../base/model/ids.ts';
 import type { StoredRecord } from '../../../../base/model/record.ts';
 import { isNewer } from '../../../../base/model/record.ts';
@@ -49,6 +48,11 @@ export class Records {
     return this.unsyncedRecords.get(key) ?? this.getDurable(key);
   }
 
+  /** Returns the durable record, unless a newer one is on its way to the disk: removing the key would lose that too. */
+  getRemovable(key: Key): StoredRecord | undefined {
+    return this.unsyncedRecords.get(key) === undefined ? this.getDurable(key) : undefined;
+  }
+
   get isEmpty(): boolean {
     return this.log.state.records.size === 0 && this.unsyncedRecords.size === 0;
   }
@@ -56,7 +60,7 @@ export class Records {
   /** Yields the keys from `start` on that have a record, durable or not, in code-unit order. Nothing may change meanwhile. */
   *keysFrom(start: string): Iterable<Key> {
     const unsyncedKeys = [...this.unsyncedRecords.keys()].filter((key) => key >= start).sort(compareText);
-    for (const key of mergeSorted(this.log.state.getSortedKeys().from(start), unsyncedKeys))
+    for (const key of mergeSorted(this.log.state.records.keysFrom(start), unsyncedKeys))
       if (!this.droppingKeys.has(key) || this.getNewest(key) !== undefined) yield key;
   }
 
