@@ -39,8 +39,7 @@ export class Records {
 
   /** Returns the durable record of a key, which may be a tombstone. */
   getDurable(key: Key): StoredRecord | undefined {
-    const isDropped = this.droppingKeys.size > 0 && this.droppingKeys.has(key);
-    return isDropped ? undefined : this.log.state.records.get(key);
+    return this.isDropping(key) ? undefined : this.log.state.records.get(key);
   }
 
   /** Returns the newest record of a key, even if it is not durable yet. */
@@ -61,7 +60,7 @@ export class Records {
   *keysFrom(start: string): Iterable<Key> {
     const unsyncedKeys = [...this.unsyncedRecords.keys()].filter((key) => key >= start).sort(compareText);
     for (const key of mergeSorted(this.log.state.records.keysFrom(start), unsyncedKeys))
-      if (!this.droppingKeys.has(key) || this.getNewest(key) !== undefined) yield key;
+      if (!this.isDropping(key) || this.getNewest(key) !== undefined) yield key;
   }
 
   /** @param replaced the key's newest record, if the caller has just looked it up */
@@ -77,6 +76,10 @@ export class Records {
    */
   drop(key: Key, effects: CoreEffects): void {
     this.log.append({ kind: 'drop', key }, effects, this.hide([key]));
+  }
+
+  protected isDropping(key: Key): boolean {
+    return this.droppingKeys.size > 0 && this.droppingKeys.has(key);
   }
 
   /** Hides records from reads. Returns what to call once their removal is durable. */
