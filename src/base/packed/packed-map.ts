@@ -74,7 +74,7 @@ export class PackedMap<K extends string, V> {
   set(key: K, value: V): Row {
     const hasPrefix = isReserved(key);
     packer.length = 0;
-    packer.number(Number(hasPrefix));
+    packer.flag(hasPrefix);
     packer.comparableText(hasPrefix ? key.slice(RESERVED_PREFIX.length) : key);
     this.#packing.pack(packer, value);
     const isMarked = this.#packing.isMarked?.(value) ?? false;
@@ -112,7 +112,7 @@ export class PackedMap<K extends string, V> {
 
   getKeyAt(row: Row): K {
     this.#storage.open(row, unpacker);
-    return (unpacker.number() === 1 ? RESERVED_PREFIX + unpacker.text() : unpacker.text()) as K;
+    return (unpacker.flag() ? RESERVED_PREFIX + unpacker.text() : unpacker.text()) as K;
   }
 
   getValueAt(row: Row): V {
@@ -126,6 +126,20 @@ export class PackedMap<K extends string, V> {
   *rows(): Generator<Row, undefined> {
     const { rowLimit } = this.#storage;
     for (let row = 0; row < rowLimit; row += 1) if (this.#storage.has(row)) yield row;
+  }
+
+  /**
+   * Takes one step of a pass over all rows, which reads memory in its order.
+   * @returns where the next step begins, or Infinity after the last row
+   */
+  visitRows(firstRow: Row, maxCount: number, visit: (row: Row) => void): Row {
+    let row = firstRow;
+    for (let count = 0; row < this.#storage.rowLimit && count < maxCount; row += 1) {
+      if (!this.#storage.has(row)) continue;
+      visit(row);
+      count += 1;
+    }
+    return row < this.#storage.rowLimit ? row : Infinity;
   }
 
   /** In the order of `rows`. */
@@ -156,7 +170,7 @@ export class PackedMap<K extends string, V> {
   /** Returns an unpacker at the value of a row, for reading only its start. */
   protected openValue(row: Row): Unpacker {
     this.#storage.open(row, unpacker);
-    unpacker.number();
+    unpacker.flag();
     unpacker.skipText();
     return unpacker;
   }

@@ -1,15 +1,10 @@
 import type { Key, NodeId } from '../model/ids.ts';
-import type { Lineage, StoredRecord } from '../model/record.ts';
+import type { Lineage, RecordOutline, StoredRecord } from '../model/record.ts';
 import type { Tick } from '../model/time.ts';
 import type { Version } from '../model/version.ts';
 import type { Row } from './column.ts';
 import { PackedMap } from './packed-map.ts';
 import type { Packer, Unpacker } from './packer.ts';
-
-/** The parts that a record has. */
-const VALUE = 1;
-const EXPIRES = 2;
-const LINEAGE = 4;
 
 /** The table of a replica's records. Its marked rows are the values, as opposed to tombstones. */
 export class PackedRecords extends PackedMap<Key, StoredRecord> {
@@ -17,9 +12,13 @@ export class PackedRecords extends PackedMap<Key, StoredRecord> {
     super({ pack: packRecord, unpack: unpackRecord, isMarked: ({ value }) => value !== null });
   }
 
-  /** Reads neither the key nor the value. */
-  getVersionAt(row: Row): Version {
-    return unpackVersion(this.openValue(row));
+  getOutline(key: Key): RecordOutline | undefined {
+    const row = this.findRow(key);
+    return row === undefined ? undefined : this.getOutlineAt(row);
+  }
+
+  getOutlineAt(row: Row): RecordOutline {
+    return unpackOutline(this.openValue(row));
   }
 }
 
@@ -27,37 +26,39 @@ export function packVersion(packer: Packer, { counter, writer, incarnation, expi
   packer.number(counter);
   packer.number(writer);
   packer.number(incarnation);
-  packer.number(Number(expired === true));
+  packer.flag(expired === true);
 }
 
 export function unpackVersion(unpacker: Unpacker): Version {
   const counter = unpacker.number();
   const writer = unpacker.number() as NodeId;
   const incarnation = unpacker.number();
-  return unpacker.number() === 0
-    ? { counter, writer, incarnation }
-    : { counter, writer, incarnation, expired: true };
+  return unpacker.flag() ? { counter, writer, incarnation, expired: true } : { counter, writer, incarnation };
 }
 
 function packRecord(packer: Packer, { version, value, expires, lineage }: StoredRecord): void {
   packVersion(packer, version);
-  packer.number(
-    (value === null ? 0 : VALUE) |
-      (expires === undefined ? 0 : EXPIRES) |
-      (lineage === undefined ? 0 : LINEAGE),
-  );
-  if (value !== null) packer.text(value);
+  packer.number(value === null ? 0 : 1 + value.length);
+  packer.flag(expires !== undefined);
   if (expires !== undefined) packer.number(expires);
+  if (value !== null) packer.text(value);
+  packer.flag(lineage !== undefined);
   if (lineage !== undefined) packLineage(packer, lineage);
 }
 
-function unpackRecord(unpacker: Unpacker, key: Key): StoredRecord {
+function unpackOutline(unpacker: Unpacker): RecordOutline {
   const version = unpackVersion(unpacker);
-  const parts = unpacker.number();
-  const value = parts & VALUE ? unpacker.text() : null;
+  const size = unpacker.number();
+  const expires = unpacker.flag() ? (unpacker.number() as Tick) : undefined;
+  return { version, valueLength: size === 0 ? null : size - 1, expires };
+}
+
+function unpackRecord(unpacker: Unpacker, key: Key): StoredRecord {
+  const { version, valueLength, expires } = unpackOutline(unpacker);
+  const value = valueLength === null ? null : unpacker.text();
   const record: { -readonly [Name in keyof StoredRecord]: StoredRecord[Name] } = { key, version, value };
-  if (parts & EXPIRES) record.expires = unpacker.number() as Tick;
-  if (parts & LINEAGE) record.lineage = unpackLineage(unpacker);
+  if (expires !== undefined) record.expires = expires;
+  if (unpacker.flag()) record.lineage = unpackLineage(unpacker);
   return record;
 }
 
@@ -67,7 +68,7 @@ function packLineage(packer: Packer, { recent, forgotten }: Lineage): void {
     packer.text(id);
     packVersion(packer, version);
   }
-  packer.number(Number(forgotten !== undefined));
+  packer.flag(forgotten !== undefined);
   if (forgotten !== undefined) packVersion(packer, forgotten);
 }
 
@@ -75,5 +76,5 @@ function unpackLineage(unpacker: Unpacker): Lineage {
   const recent: Lineage['recent'][number][] = [];
   for (let count = unpacker.number(); count > 0; count -= 1)
     recent.push({ id: unpacker.text(), version: unpackVersion(unpacker) });
-  return unpacker.number() === 0 ? { recent } : { recent, forgotten: unpackVersion(unpacker) };
+  return unpacker.flag() ? { recent, forgotten: unpackVersion(unpacker) } : { recent };
 }

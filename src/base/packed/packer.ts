@@ -44,6 +44,12 @@ export class Packer {
     }
   }
 
+  /** It can be read as the number 0 or 1. */
+  flag(isSet: boolean): void {
+    this.#reserve(1);
+    this.bytes[this.length++] = isSet ? 1 : 0;
+  }
+
   /** Takes at most two bytes for a code unit. */
   text(text: string): void {
     if (text.length < LONG_TEXT || !text.isWellFormed()) return this.comparableText(text);
@@ -101,6 +107,10 @@ export class Unpacker {
     }
     for (let index = 0; index < 8; index += 1) floatBytes[index] = bytes[this.position++] as number;
     return float[0] as number;
+  }
+
+  flag(): boolean {
+    return this.bytes[this.position++] === 1;
   }
 
   text(): string {

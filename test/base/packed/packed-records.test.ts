@@ -76,7 +76,9 @@ test('a table equals a Map, with any texts and numbers', async (t) => {
         if (dice === 60) for (const one of [table, map]) one.clear();
         else if (dice < 20) t.is(table.delete(record.key) !== undefined, map.delete(record.key));
         else {
-          deepStrictEqual(table.getVersionAt(table.set(record.key, record)), record.version);
+          const { version: stored, value, expires } = record;
+          const outline = { version: stored, valueLength: value?.length ?? null, expires };
+          deepStrictEqual(table.getOutlineAt(table.set(record.key, record)), outline);
           map.set(record.key, record);
         }
       }

@@ -82,7 +82,7 @@ export class CacheRouter {
     const { queryNumber, incarnation, key, known: cachedVersion, isRead: isClientRead } = message;
     const record = this.#store.getDurable(key);
     // A record is stable unless a newer one is being written, or a ring change (`target`) is pending.
-    const isRecordStable = this.#store.getNewest(key) === record && this.#view.epoch?.target === undefined;
+    const isRecordStable = !this.#store.isUnsynced(key) && this.#view.epoch?.target === undefined;
     const willNotify =
       this.#earlierLeases.coversNewLeases && this.directory.addHolder(from, key, isRecordStable, now);
     const isUnchanged =

@@ -1,10 +1,10 @@
 import { must } from '../../../base/lib/assert.ts';
-import type { NodeId } from '../../../base/model/ids.ts';
-import type { StoredRecord } from '../../../base/model/record.ts';
+import type { Key, NodeId } from '../../../base/model/ids.ts';
 import { isReserved } from '../../../base/model/reserved-keys.ts';
+import type { KeyVersion, Version } from '../../../base/model/version.ts';
 import type { Ring } from '../core/ring/ring.ts';
 import type { IndexedState } from '../durability/indexed-state.ts';
-import { computeChange, SLICES, sliceOfKey } from '../repair/hash-tree.ts';
+import { computeChange } from '../repair/hash-tree.ts';
 
 /** The values that a node holds in one range: all arcs of the ring that have the same replicas. */
 export interface RangeCount {
@@ -27,18 +27,18 @@ export class KeyCensus {
   readonly #ranges = new Map<string, RangeCount>();
   #rangeByArc: readonly RangeCount[] = [];
   #ring: Ring | undefined;
-  /** The slices below this number are counted. */
-  #scannedSliceCount = 0;
+  /** The rows below this one are counted. Infinity once all are. */
+  #nextRow = 0;
 
   constructor(self: NodeId, replicaCount: number, state: IndexedState) {
     this.#self = self;
     this.#replicaCount = replicaCount;
     this.#state = state;
     state.addListener(
-      (key, before, after) => {
-        if (sliceOfKey(key) >= this.#scannedSliceCount) return;
-        this.#count(before, -1);
-        this.#count(after, 1);
+      (key, before, after, row) => {
+        if (row >= this.#nextRow) return;
+        if (before !== undefined && before.value !== null) this.#count(key, before.version, -1);
+        if (after !== undefined && after.value !== null) this.#count(key, after.version, 1);
       },
       () => this.#reset(undefined),
     );
@@ -47,30 +47,28 @@ export class KeyCensus {
   /** Scans about `maxKeys` more keys. Returns whether the counts are complete. */
   scan(ring: Ring, maxKeys: number): boolean {
     if (ring !== this.#ring) this.#reset(ring);
-    for (let count = 0; this.#scannedSliceCount < SLICES && count < maxKeys; this.#scannedSliceCount += 1) {
-      const rows = this.#state.getSlices().getRows(this.#scannedSliceCount);
-      for (const row of rows) this.#count(this.#state.records.getValueAt(row), 1);
-      count += rows.length;
-    }
-    return this.#scannedSliceCount === SLICES;
+    const { records } = this.#state;
+    this.#nextRow = records.visitRows(this.#nextRow, maxKeys, (row) => {
+      const { version, valueLength } = records.getOutlineAt(row);
+      if (valueLength !== null) this.#count(records.getKeyAt(row), version, 1);
+    });
+    return this.#nextRow === Infinity;
   }
 
   /**
    * Returns the ranges of which this node is a replica or holds keys. `scan` must have returned true.
    * @param expired stored values to leave out
    */
-  listRanges(expired: Iterable<StoredRecord>): readonly RangeCount[] {
+  listRanges(expired: Iterable<KeyVersion>): readonly RangeCount[] {
     const copies = new Map(this.#ranges.values().map((range) => [range, { ...range }]));
-    for (const record of expired) {
-      const range = this.#findRange(record);
-      if (range !== undefined) addRecord(must(copies.get(range), 'the copy of a range'), record, -1);
-    }
+    for (const { key, version } of expired)
+      addValue(must(copies.get(this.#findRange(key)), 'the copy of a range'), { key, version }, -1);
     return [...copies.values()].filter(({ replicas, keys }) => keys > 0 || replicas.includes(this.#self));
   }
 
   #reset(ring: Ring | undefined): void {
     this.#ring = ring;
-    this.#scannedSliceCount = 0;
+    this.#nextRow = 0;
     this.#ranges.clear();
     if (ring === undefined) return;
     this.#rangeByArc = Array.from({ length: ring.arcCount }, (_, arc) => {
@@ -79,19 +77,16 @@ export class KeyCensus {
     });
   }
 
-  #count(record: StoredRecord | undefined, sign: 1 | -1): void {
-    const range = record && this.#findRange(record);
-    if (record !== undefined && range !== undefined) addRecord(range, record, sign);
+  #count(key: Key, version: Version, sign: 1 | -1): void {
+    addValue(this.#findRange(key), { key, version }, sign);
   }
 
-  /** Returns undefined for a record that does not count. */
-  #findRange({ key, value }: StoredRecord): RangeCount | undefined {
-    if (this.#ring === undefined || value === null) return undefined;
-    return must(this.#rangeByArc[this.#ring.findArc(key)], 'the range of a key');
+  #findRange(key: Key): RangeCount {
+    return must(this.#ring && this.#rangeByArc[this.#ring.findArc(key)], 'the range of a key');
   }
 }
 
-function addRecord(range: RangeCount, { key, version }: StoredRecord, sign: 1 | -1): void {
+function addValue(range: RangeCount, { key, version }: KeyVersion, sign: 1 | -1): void {
   if (!isReserved(key)) range.keys += sign;
   range.digest ^= computeChange(key, undefined, version).high;
 }

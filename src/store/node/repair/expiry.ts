@@ -1,7 +1,7 @@
 import type { Key, NodeId } from '../../../base/model/ids.ts';
-import { recordAt, type StoredRecord } from '../../../base/model/record.ts';
+import { recordAt } from '../../../base/model/record.ts';
 import type { Tick } from '../../../base/model/time.ts';
-import { compareVersion } from '../../../base/model/version.ts';
+import { compareVersion, type KeyVersion } from '../../../base/model/version.ts';
 import type { Row } from '../../../base/packed/column.ts';
 import type { RankedRows } from '../../../base/packed/ranked-rows.ts';
 import type { WallClock } from '../clock/wall-clock.ts';
@@ -81,8 +81,10 @@ export class Expiry {
   }
 
   /** Yields the durable values that have expired by `date`, but have no tombstone yet. */
-  *listExpired(date: Tick): Iterable<StoredRecord> {
-    for (const row of this.#findExpired(date)) yield this.#store.log.state.records.getValueAt(row);
+  *listExpired(date: Tick): Iterable<KeyVersion> {
+    const { records } = this.#store.log.state;
+    for (const row of this.#findExpired(date))
+      yield { key: records.getKeyAt(row), version: records.getOutlineAt(row).version };
   }
 
   *#findExpired(date: Tick): Generator<Row, undefined> {

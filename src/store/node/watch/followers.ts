@@ -79,7 +79,7 @@ export class Followers {
     const { keys, upTo } = this.#changeLog.changedSince(poll.searchedUpTo, selection, limit);
     poll.searchedUpTo = upTo;
     if (keys.length === 0 && !replyIfEmpty) return false;
-    const changed = listVersions(keys, (key) => this.#store.getDurable(key)?.version);
+    const changed = listVersions(keys, (key) => this.#store.getOutline(key)?.version);
     effects.send(from, { kind: 'followed', watch, incarnation: this.#incarnation, after, upTo, changed });
     return true;
   }
@@ -89,7 +89,7 @@ export class Followers {
     if (this.#cachedChangeLog !== undefined) return this.#cachedChangeLog;
     const changeLog = new ChangeLog(
       this.#store.log.state.records,
-      (key) => this.#store.getDurable(key) !== undefined,
+      (key) => this.#store.getOutline(key) !== undefined,
     );
     this.#store.addListener(
       (_key, _previousRecord, newRecord, row) => {

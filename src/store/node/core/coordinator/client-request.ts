@@ -51,10 +51,10 @@ const CHARACTERS_PER_TICK = 4_096;
 
 /** Returns the extra time that an operation gets for what it writes, or for this node's value of the key that it reads. */
 export function estimateTransferTicks(operation: Operation, records: Records): Ticks {
-  return getTransferTicks(writtenValue(operation) ?? records.getDurable(operation.key)?.value);
+  return getTransferTicks(writtenValue(operation)?.length ?? records.getOutline(operation.key)?.valueLength);
 }
 
 /** Returns the extra time for sending and storing a large value. */
-export function getTransferTicks(value: string | null | undefined): Ticks {
-  return ticks(Math.floor((value?.length ?? 0) / CHARACTERS_PER_TICK));
+export function getTransferTicks(valueLength: number | null | undefined): Ticks {
+  return ticks(Math.floor((valueLength ?? 0) / CHARACTERS_PER_TICK));
 }

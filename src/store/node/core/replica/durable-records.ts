@@ -1,11 +1,12 @@
 import type { Key } from '../../../../base/model/ids.ts';
-import type { StoredRecord } from '../../../../base/model/record.ts';
+import type { RecordOutline, StoredRecord } from '../../../../base/model/record.ts';
 import type { RecordEntry } from '../effect.ts';
 
 /** A map of records, sorted by key. It returns copies. Each key has a row: a number by which indexes refer to it. */
 export interface RecordTable {
   readonly size: number;
   get(key: Key): StoredRecord | undefined;
+  getOutline(key: Key): RecordOutline | undefined;
   /** Returns the key's row, as `delete` does. */
   set(key: Key, record: StoredRecord): number;
   delete(key: Key): number | undefined;

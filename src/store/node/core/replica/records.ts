@@ -2,8 +2,9 @@ import { assert } from '../../../../base/lib/assert.ts';
 import { ChurnMap } from '../../../../base/lib/churn-map.ts';
 import { compareText, mergeSorted } from '../../../../base/lib/order.ts';
 import type { Key } from '../../../../base/model/ids.ts';
-import type { StoredRecord } from '../../../../base/model/record.ts';
+import type { RecordOutline, StoredRecord } from '../../../../base/model/record.ts';
 import { isNewer } from '../../../../base/model/record.ts';
+import type { Version } from '../../../../base/model/version.ts';
 import type { CoreEffects } from '../effect.ts';
 import type { RecordLog } from './record-log.ts';
 
@@ -47,9 +48,24 @@ export class Records {
     return this.unsyncedRecords.get(key) ?? this.getDurable(key);
   }
 
+  /** Like `getDurable`, but does not copy the value. */
+  getOutline(key: Key): RecordOutline | undefined {
+    return this.isDropping(key) ? undefined : this.log.state.records.getOutline(key);
+  }
+
+  /** Like `getNewest`, but does not copy the value. */
+  getNewestVersion(key: Key): Version | undefined {
+    return (this.unsyncedRecords.get(key) ?? this.getOutline(key))?.version;
+  }
+
   /** Returns the durable record, unless a newer one is on its way to the disk: removing the key would lose that too. */
   getRemovable(key: Key): StoredRecord | undefined {
-    return this.unsyncedRecords.get(key) === undefined ? this.getDurable(key) : undefined;
+    return this.isUnsynced(key) ? undefined : this.getDurable(key);
+  }
+
+  /** Whether a record of the key is on its way to the disk. */
+  isUnsynced(key: Key): boolean {
+    return this.unsyncedRecords.get(key) !== undefined;
   }
 
   get isEmpty(): boolean {
@@ -60,7 +76,7 @@ export class Records {
   *keysFrom(start: string): Iterable<Key> {
     const unsyncedKeys = [...this.unsyncedRecords.keys()].filter((key) => key >= start).sort(compareText);
     for (const key of mergeSorted(this.log.state.records.keysFrom(start), unsyncedKeys))
-      if (!this.isDropping(key) || this.getNewest(key) !== undefined) yield key;
+      if (!this.isDropping(key) || this.getNewestVersion(key) !== undefined) yield key;
   }
 
   /** @param replaced the key's newest record, if the caller has just looked it up */

@@ -113,7 +113,7 @@ export class Replica {
 
   /** Returns the version that the coordinator must exceed when it retries a refused write. */
   protected findHigherVersion({ key }: StoredRecord, _judgement: WriteJudgement): Version | undefined {
-    return this.store.getNewest(key)?.version;
+    return this.store.getNewestVersion(key);
   }
 
   protected lacks(record: StoredRecord): boolean {
@@ -122,7 +122,7 @@ export class Replica {
 
   /** Returns whether the record is durable here in this or a newer version. */
   protected holds(entry: KeyVersion): boolean {
-    const record = this.store.getDurable(entry.key);
+    const record = this.store.getOutline(entry.key);
     if (record === undefined) return false;
     return compareVersion(record.version, entry.version) >= 0;
   }
