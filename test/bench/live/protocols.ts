@@ -25,8 +25,8 @@ export type ProtocolName = keyof typeof PROTOCOLS;
 function http(path: string, query = ''): Protocol {
   return {
     put: (key, value) => formatRequest('PUT', `${path}${key}${query}`, `{"value":"${value}"}`),
-    get: (key) => `GET ${path}${key}${query} HTTP/1.1\r\nhost: x\r\n\r\n`,
-    delete: (key) => `DELETE ${path}${key}${query} HTTP/1.1\r\nhost: x\r\n\r\n`,
+    get: (key) => `GET ${path}${key}${query} HTTP/1.1\r\nhost: localhost\r\n\r\n`,
+    delete: (key) => `DELETE ${path}${key}${query} HTTP/1.1\r\nhost: localhost\r\n\r\n`,
     parseReply: parseHttpReply,
   };
 }
@@ -62,7 +62,7 @@ function redis(): Protocol {
 }
 
 function formatRequest(method: string, path: string, body: string): string {
-  const head = `${method} ${path} HTTP/1.1\r\nhost: x\r\ncontent-type: application/json\r\n`;
+  const head = `${method} ${path} HTTP/1.1\r\nhost: localhost\r\ncontent-type: application/json\r\n`;
   return `${head}content-length: ${body.length}\r\n\r\n${body}`;
 }
 
