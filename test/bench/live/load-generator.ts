@@ -1,3 +1,4 @@
+import { randomInt } from 'node:crypto';
 import { Connection } from './connection.ts';
 import { Histogram } from './histogram.ts';
 import { KEYS, type Load, type LoadResult } from './load.ts';
@@ -18,7 +19,7 @@ process.on('disconnect', () => process.exit());
 class LoadGenerator {
   readonly #load: Load;
   readonly #onEnded: (measured: LoadResult) => void;
-  readonly #requests: readonly string[];
+  readonly #getRequest: () => string;
   readonly #connections: Connection[] = [];
   readonly #idle: Connection[] = [];
   readonly #succeeded = new Histogram();
@@ -41,7 +42,11 @@ class LoadGenerator {
     this.#onEnded = onEnded;
     const protocol = PROTOCOLS[load.protocol];
     const format = load.verb === 'put' ? (key: string) => protocol.put(key, VALUE) : protocol[load.verb];
-    this.#requests = Array.from({ length: KEYS }, (_, index) => format(`key-${index}`));
+    const { keyCount } = load;
+    if (keyCount === undefined) {
+      const requests = Array.from({ length: KEYS }, (_, index) => format(`key-${index}`));
+      this.#getRequest = () => requests[(this.#sentCount * KEY_STRIDE) % KEYS] ?? '';
+    } else this.#getRequest = () => format(`key-${randomInt(keyCount)}`);
   }
 
   start(): void {
@@ -78,7 +83,7 @@ class LoadGenerator {
     const { requests = Number.POSITIVE_INFINITY } = this.#load;
     if (this.#sentCount >= requests) return;
     this.#sentCount += 1;
-    connection.send(this.#requests[(this.#sentCount * KEY_STRIDE) % KEYS] ?? '', dueAt);
+    connection.send(this.#getRequest(), dueAt);
   }
 
   /** Sends all requests that are due, as far as connections are idle. */

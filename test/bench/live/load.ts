@@ -6,6 +6,8 @@ export interface Load {
   readonly ports: readonly number[];
   readonly verb: Verb;
   readonly connections: number;
+  /** Requests draw their keys at random from this many. Without it, they go through `KEYS` keys. */
+  readonly keyCount?: number;
   /** The load ends after this many requests; without it, after its time. */
   readonly requests?: number;
   /** Requests a second of an open loop, which does not wait for replies. Without it the loop is closed: each connection waits for its reply. */

@@ -13,6 +13,8 @@ import { measureOpenLoops, type OpenLoop } from './overload.ts';
 import { measureRates, type Rate } from './rates.ts';
 import { compareRates, compareRingChanges } from './released.ts';
 import { measureRingChanges, type RingChange } from './ring-change.ts';
+import { measureScale, SCALE_PARTS, type ScaleResults } from './scale/scale.ts';
+import { listScaleTargets } from './scale/targets.ts';
 import { measureSingleTimes, measureWatchedPuts, type SingleTime } from './single-times.ts';
 import { type Soak, soak } from './soak.ts';
 import * as table from './table.ts';
@@ -25,14 +27,22 @@ const HELP = `make bench-live BENCH='…': a cluster of three beside what else i
 
 --only memory,log     contestants: ${Object.keys(CONTESTANTS).join(', ')}
 --parts rates          parts: rates, times, txn, etcd, kill, open, soak, ring, disk; year, by itself;
-                       released-rates, released-ring and many-keys, beside the last release, which is built from git
+                       released-rates, released-ring, many-keys and scale, beside the last release, which is built from git
 --workloads lock       of the part etcd: those whose name matches
 --connections 50,200   of the closed loops
 --rounds 3 --seconds 2 how often each is measured in turn with the bare server, and how long
 --soak 1h              s, m or h
---keys 100000,1000000  how many the cluster holds while its ring changes; each 5000 or more
+--keys 100000,1000000  how many the cluster holds in the parts ring and scale; each 5000 or more
 --for 2h               how long the year lasts: s, m or h
 --node-flags=…         of our nodes, such as --cpu-prof; they are then measured by rates only
+
+Of the part scale, which also takes --keys and --rounds:
+--scale load,polling  its own parts: ${SCALE_PARTS.join(', ')}
+--clients 1000        each with one connection
+--requests 30000      of one verb in one round
+--lasting 5m          how long the cluster with the most keys is under load: s, m or h
+--largest 5000000     keys of the single node
+--tombstones 100000   before the key that is polled
 `;
 const { values: options } = parseArgs({
   options: {
@@ -45,6 +55,12 @@ const { values: options } = parseArgs({
     keys: { type: 'string', default: '100000,1000000' },
     soak: { type: 'string', default: '30s' },
     for: { type: 'string', default: '10m' },
+    scale: { type: 'string', default: SCALE_PARTS.join() },
+    clients: { type: 'string', default: '1000' },
+    requests: { type: 'string', default: '30000' },
+    lasting: { type: 'string', default: '5m' },
+    largest: { type: 'string', default: '5000000' },
+    tombstones: { type: 'string', default: '100000' },
     'node-flags': { type: 'string', default: '' },
     help: { type: 'boolean', default: false },
   },
@@ -127,6 +143,17 @@ async function measureAll(): Promise<void> {
       addRow(releasedRingChanges, change, table.ringChangeLine);
   }
   if (parts.includes('many-keys')) for await (const line of compareReadsOfManyKeys()) print(line);
+  const scalePlan = {
+    parts: parts.includes('scale') ? options.scale.split(',') : [],
+    keyCounts,
+    rounds: ratePlan.rounds,
+    clients: Number(options.clients),
+    requests: Number(options.requests),
+    lastingMs: 1_000 * parseSeconds(options.lasting),
+    largestKeyCount: Number(options.largest),
+    tombstoneCount: Number(options.tombstones),
+  };
+  const scale = await measureScale(scalePlan, load, print);
   report({
     rates,
     times,
@@ -139,6 +166,7 @@ async function measureAll(): Promise<void> {
     diskUses,
     releasedRates,
     releasedRingChanges,
+    scale,
   });
 }
 
@@ -197,8 +225,11 @@ function addRow<Row>(rows: Row[], row: Row, format: (row: Row) => string): void 
   print(format(row));
 }
 
-function report(results: Results): void {
-  const targets = listTargets(results).map((target) => ({ ...target, met: isMet(target) }));
+function report(results: Results & { readonly scale: ScaleResults }): void {
+  const targets = [...listTargets(results), ...listScaleTargets(results.scale)].map((target) => ({
+    ...target,
+    met: isMet(target),
+  }));
   print(`\n${table.HEADERS.targets}`);
   for (const target of targets) print(table.targetLine(target));
   const machine = { node: process.version, cpus: cpus().length, load: loadavg() };

@@ -138,7 +138,12 @@ const ETCD_SERVICES = {
 };
 const COMPARE_MOD_REVISION = 2;
 
-function openEtcd(addresses: readonly string[]): StoreClient {
+interface EtcdClient extends StoreClient {
+  /** Writes all in one transaction. */
+  putAll(entries: readonly { readonly key: string; readonly value: string }[]): Promise<unknown>;
+}
+
+export function openEtcd(addresses: readonly string[]): EtcdClient {
   const methods = loadSync(join(repositoryRoot, 'test/bench/live/etcd.proto'), { longs: String })[
     'Etcd'
   ] as ServiceDefinition;
@@ -149,7 +154,8 @@ function openEtcd(addresses: readonly string[]): StoreClient {
       request,
       node,
     );
-  const client: StoreClient = {
+  const client: EtcdClient = {
+    putAll: (entries) => call('Txn', { success: entries.map((requestPut) => ({ requestPut })) }),
     put: (key, value) => call('Put', { key, value }),
     get: (key) => call('Range', { key }),
     prepareSwap: async (key) => {

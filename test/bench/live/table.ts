@@ -179,6 +179,6 @@ export function targetLine(target: Target): string {
 
 const formatFigure = (value: number) => value.toFixed(Number.isInteger(value) ? 0 : 3);
 
-function line(name: string, cells: readonly string[]): string {
+export function line(name: string, cells: readonly string[]): string {
   return `${name.padEnd(52)} ${cells.map((cell) => cell.padStart(9)).join(' ')}\n`;
 }

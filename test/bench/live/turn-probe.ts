@@ -1,5 +1,5 @@
 /**
- * Loaded into a node with `--import`. Appends a line to the file in `TURNS_FILE` for each long turn of the event
+ * Loaded into a node with `--import`. Appends a line to the file in `PAUSES_FILE` for each long turn of the event
  * loop: when it ended, and how much processor time of its thread it took, in milliseconds. Needs Linux.
  */
 import { appendFileSync, readFileSync } from 'node:fs';
@@ -16,7 +16,7 @@ let isListening = false;
 setInterval(() => {
   const now = readThreadMs();
   if (isListening && now - before > 2 * INTERVAL_MS)
-    appendFileSync(process.env['TURNS_FILE'] ?? '', `${Date.now()} ${now - before}\n`);
+    appendFileSync(process.env['PAUSES_FILE'] ?? '', `${Date.now()} ${now - before}\n`);
   before = now;
   isListening ||= process.getActiveResourcesInfo().includes('TCPServerWrap');
 }, INTERVAL_MS).unref();
