@@ -16,4 +16,19 @@ export const LISTING_MUTANTS: readonly Mutant[] = [
     replace: 'this.#newestByKey.get(key)?.live && !this.#isQuorum(key, holders)',
     breaks: 'a page leaves out a key that only one replica has deleted',
   },
+  {
+    name: 'tombstone-skipped-at-once',
+    file: 'src/store/node/listing/undecided-tombstones.ts',
+    find: '!quorum.isReachedBy(holders)',
+    replace: 'quorum.isImpossible || holders.length === 0',
+    breaks:
+      'a replica skips a tombstone that no other has, so a page leaves out a key that a later read finds',
+  },
+  {
+    name: 'any-version-confirms',
+    file: 'src/store/node/listing/undecided-tombstones.ts',
+    find: 'record !== undefined && compareVersion(record.version, version) === 0',
+    replace: 'record !== undefined && compareVersion(record.version, version) !== Number.POSITIVE_INFINITY',
+    breaks: 'a replica with another version of a key confirms its tombstone',
+  },
 ];

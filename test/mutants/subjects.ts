@@ -213,7 +213,10 @@ export const SUBJECTS: readonly Subject[] = [
       readTestcaseHunt('regression', 'a-promise-blocks-no-removal'),
     ],
   },
-  { mutants: LISTING_MUTANTS, hunts: [readHunt('half stored writes'), readSwarmHunt('listings')] },
+  {
+    mutants: LISTING_MUTANTS,
+    hunts: [readHunt('half stored writes'), readHunt('skipped tombstones'), readSwarmHunt('listings')],
+  },
   { mutants: WATCH_MUTANTS, hunts: [readHunt('watchers')] },
   {
     mutants: UNEQUAL_LEASE_MUTANTS,

@@ -14,6 +14,7 @@ settings:
   bootLikeServer: on
   retireIntervalTicks: 250
   maxClockSkewTicks: 500
+  confirmIntervalTicks: 5
   cacheCoherence: lease
   suspectAfterTicks: 125
   removeAfterTicks: 375

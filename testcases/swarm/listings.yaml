@@ -9,7 +9,7 @@ swarm:
   majority: false
   faults: [crash, pause, slow, partition, isolate, oneWay, loss, duplicate, reorder, disk, join, leave, dismiss, change]
 settings: { suspectAfterTicks: 125, removeAfterTicks: 375, evictAfterTicks: 400, joinPatienceTicks: 300,
-  bootLikeServer: on, retireIntervalTicks: 250, maxClockSkewTicks: 500 }
+  bootLikeServer: on, retireIntervalTicks: 250, maxClockSkewTicks: 500, confirmIntervalTicks: 5 }
 workload: { kind: crud, level: linearizable, clients: 4, keys: 4, operations: 400, reads: 1/3, lists: 1/2, think: 12 }
 heal: 3000
 converge: 3500

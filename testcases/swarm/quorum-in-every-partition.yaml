@@ -6,7 +6,7 @@ swarm:
   nodes: { min: 3, max: 6 }
   majority: false
   faults: [crash, pause, slow, partition, flapping, primary, isolate, oneWay, clog, loss, duplicate, reorder, clock, disk, swizzle]
-settings: { suspectAfterTicks: 400, removeAfterTicks: 100000,
+settings: { suspectAfterTicks: 400, removeAfterTicks: 100000, confirmIntervalTicks: 5,
   bootLikeServer: on, retireIntervalTicks: 250, maxClockSkewTicks: 500 }
 workload: { kind: registers, clients: 4, keys: 3, operations: 300, lists: 1/5, think: 15 }
 heal: 2500

@@ -18,6 +18,8 @@ const MAX_LEASE_PERCENT_OF_TIMEOUT = 40;
 const SNAPSHOT_AFTER_ENTRIES = 50_000;
 /** In operation timeouts. A request that takes longer may meet the ballot floor, and need another round trip. */
 const RETIRE_INTERVAL_TIMEOUTS = 5;
+/** A listing reads the tombstones of about this time. A replica confirms up to 10 000 of them in a second. */
+const CONFIRM_INTERVAL_MS = 50;
 
 /** The level of a request that names none. */
 export const DEFAULT_LEVEL: Level = 'linearizable';
@@ -55,6 +57,7 @@ export function createCoreSettings(
       snapshotAfterEntries: SNAPSHOT_AFTER_ENTRIES,
       nextReplicaTicks,
       retireIntervalTicks: ticks(RETIRE_INTERVAL_TIMEOUTS * operationTimeoutMs),
+      confirmIntervalTicks: ticks(CONFIRM_INTERVAL_MS),
       maxClockSkewTicks: ticks(1_000 * configuration.maxClockSkewSeconds),
       evictAfterTicks: ticks(configuration.evictAfterMs),
       maxMemoryBytes,

@@ -164,7 +164,9 @@ function isMessageRelevant(message: SingleMessage, node: NodeId, focus: Focus): 
     case 'fetched':
     case 'scan':
     case 'scan-range':
+    case 'scan-sparse':
     case 'scanned':
+    case 'scanned-sparse':
     case 'stored':
     case 'hinted':
     case 'prepare':

@@ -131,6 +131,8 @@ export interface Settings extends CoreSettings, CacheSettings, Protections {
   readonly minTombstoneTicks: Ticks;
   /** The interval at which a node frees the consensus promises of keys without a record. 0 keeps them forever. */
   readonly retireIntervalTicks: Ticks;
+  /** The interval at which a replica finds out which of its tombstones a quorum has, so that listings skip them. With 0, they skip none. */
+  readonly confirmIntervalTicks: Ticks;
   /** By how much the dates of two nodes may differ and still agree. With 0, each node trusts its own clock. */
   readonly maxClockSkewTicks: Ticks;
   /** How the keys of transactions and locks start, if there are any. Set by the driver, never by a scenario. */

@@ -15,6 +15,7 @@ export const TIMERS = {
   retire: createTimerId('anti-entropy', 4),
   clocks: createTimerId('anti-entropy', 5),
   purge: createTimerId('anti-entropy', 6),
+  confirm: createTimerId('anti-entropy', 7),
   leases: createTimerId('operation', -1),
   resend: createTimerId('register', -1),
   forgetReplies: createTimerId('register', -2),

@@ -129,6 +129,10 @@ const FIELDS = {
     0,
     'interval at which a node frees the promises of keys without a record; 0: never',
   ),
+  confirmIntervalTicks: ticks(
+    0,
+    'interval at which replicas confirm their tombstones, which listings then skip; 0: never',
+  ),
   maxClockSkewTicks: ticks(
     0,
     'a node whose clock is further from the majority does not serve; 0: clocks are not compared',

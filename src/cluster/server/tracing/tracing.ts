@@ -65,6 +65,7 @@ const REPLY_KINDS: ReadonlySet<Message['kind']> = new Set([
   'accepted',
   'hinted', // A stand-in for a replica has stored the write.
   'scanned',
+  'scanned-sparse',
 ]);
 
 /** Lists the client requests that a message or bundle belongs to, so that it can join their spans. */

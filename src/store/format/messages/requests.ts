@@ -1,17 +1,18 @@
 import { flag, oneOf, trueIfPresent, uint } from '../../../base/codec/basic.ts';
 import { list, maybe, optional, orNull } from '../../../base/codec/compound.ts';
 import { object } from '../../../base/codec/object.ts';
-import type { VariantTable } from '../../../base/codec/table.ts';
-import type { KeyRange } from '../../../base/model/listing.ts';
+import type { KeyRange, Listing } from '../../../base/model/listing.ts';
 import { key, maybeRequest, node, request } from '../../../sim/trace/fields/ids.ts';
 import { listedKey, listing } from '../../../sim/trace/fields/listing.ts';
 import { verb } from '../../../sim/trace/fields/operation.ts';
-import { storedRecord, version } from '../../../sim/trace/fields/record.ts';
+import { keyVersion, storedRecord, version } from '../../../sim/trace/fields/record.ts';
 import { formatListing } from '../../../sim/trace/format/listing.ts';
 import { formatKey, formatVersion } from '../../../sim/trace/format/name.ts';
-import { formatRecord, formatShortList } from '../../../sim/trace/format/record.ts';
-import type { SingleMessage } from '../../node/message.ts';
+import { formatKeyVersions, formatRecord, formatShortList } from '../../../sim/trace/format/record.ts';
+import { createFullScan } from '../../node/listing/listing-message.ts';
+import type { ScannedKeys } from '../../node/listing/scan-keys.ts';
 import { targetIncarnations } from '../target-incarnations.ts';
+import type { MessageTable } from './message-table.ts';
 
 /**
  * What a replica did with a write: applied it, or refused it because the key is `absent` or `exists`, or
@@ -20,6 +21,7 @@ import { targetIncarnations } from '../target-incarnations.ts';
 const judgement = oneOf(['applied', 'absent', 'exists', 'superseded', 'promised']);
 
 const writeVerb = oneOf(['create', 'update', 'put', 'delete']);
+const keyRange = object<KeyRange>({ start: maybe(key), end: maybe(key), isReversed: flag });
 const replicas = list(node);
 /** In a Paxos rejection: the higher ballot that the replica has already promised. */
 const higher = optional(version);
@@ -27,7 +29,7 @@ const higher = optional(version);
 /**
  * Wire codes, fields and trace texts for the messages between a coordinator and the replicas of a key: writes
  * (`replicate`), reads (`fetch`), repair (`store`), Paxos for compare-and-set (`prepare`, `accept`) and key
- * listings (`scan`). Each is followed by its reply. `store/node/message.ts` documents them. Codes are unique across
+ * listings (`scan`, `confirm`). Each is followed by its reply. `store/node/message.ts` documents them. Codes are unique across
  * all tables of messages, so a gap here is a code of another table.
  */
 export const REQUEST_MESSAGES = {
@@ -115,24 +117,52 @@ export const REQUEST_MESSAGES = {
   },
   'scan-range': {
     code: 55,
-    fields: {
-      request,
-      listing,
-      range: object<KeyRange>({ start: maybe(key), end: maybe(key), isReversed: flag }),
-    },
-    format: ({ request, listing, range: { start, end, isReversed } }) => {
-      const bounds = [start, end]
-        .map((bound) => (bound === undefined ? 'any' : formatKey(bound)))
-        .join(' to ');
-      return `scan ${isReversed ? 'backwards ' : ''}for ${formatListing(listing)}, from ${bounds} (listing ${request})`;
-    },
+    fields: { request, listing, range: keyRange },
+    format: ({ request, listing, range }) => `${formatScan(listing, range)} (listing ${request})`,
   },
   scanned: {
     code: 36,
     fields: { request, keys: list(listedKey), done: flag },
-    format: ({ request, keys, done }) => {
-      const names = keys.map(({ key, live }) => `${formatKey(key)}${live ? '' : ' deleted'}`);
-      return `scanned: ${formatShortList(names)}${done ? ', no more' : ''} (listing ${request})`;
-    },
+    format: (message) => `scanned: ${formatScannedKeys(message)} (listing ${message.request})`,
   },
-} satisfies Partial<VariantTable<SingleMessage>>;
+  'scan-sparse': {
+    code: 68,
+    fields: { request, attempt: uint, listing, range: maybe(keyRange), shownKeys: list(key) },
+    format: ({ request, listing, range, shownKeys }) => {
+      const shown = shownKeys.length === 0 ? '' : ` except ${formatShortList(shownKeys.map(formatKey))}`;
+      return `${formatScan(listing, range)}, without decided tombstones${shown} (listing ${request})`;
+    },
+    downgrade: ({ request, listing, range }) => createFullScan(request, listing, range),
+  },
+  'scanned-sparse': {
+    code: 69,
+    fields: { request, attempt: uint, keys: list(listedKey), done: flag },
+    format: (message) =>
+      `scanned without decided tombstones: ${formatScannedKeys(message)} (listing ${message.request})`,
+    // A node of 0.14.0 never asks for it, and would take a skipped tombstone for a missing record.
+    downgrade: () => undefined,
+  },
+  confirm: {
+    code: 70,
+    fields: { tombstones: list(keyVersion) },
+    format: ({ tombstones }) => `confirm the tombstones ${formatKeyVersions(tombstones)}`,
+    downgrade: () => undefined,
+  },
+  confirmed: {
+    code: 71,
+    fields: { tombstones: list(keyVersion) },
+    format: ({ tombstones }) => `holds the tombstones ${formatKeyVersions(tombstones)}`,
+    downgrade: () => undefined,
+  },
+} satisfies Partial<MessageTable>;
+
+function formatScan(selection: Listing, range: KeyRange | undefined): string {
+  if (range === undefined) return `scan for ${formatListing(selection)}`;
+  const bounds = [range.start, range.end].map((bound) => (bound === undefined ? 'any' : formatKey(bound)));
+  return `scan ${range.isReversed ? 'backwards ' : ''}for ${formatListing(selection)}, from ${bounds.join(' to ')}`;
+}
+
+function formatScannedKeys({ keys, done }: ScannedKeys): string {
+  const names = keys.map(({ key, live }) => `${formatKey(key)}${live ? '' : ' deleted'}`);
+  return `${formatShortList(names)}${done ? ', no more' : ''}`;
+}

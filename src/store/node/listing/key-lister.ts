@@ -5,21 +5,37 @@ import { type Ticks, ticks } from '../../../base/model/time.ts';
 import { compareVersion, type Version } from '../../../base/model/version.ts';
 import { createTimerId } from '../core/timer.ts';
 import type { Effects } from '../effect.ts';
-import type { Message } from '../message.ts';
 import type { RecordStore } from '../replication/record-store.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
+import { createFullScan, type ScanReply, type ScanRequest } from './listing-message.ts';
 import { PendingListing } from './pending-listing.ts';
-import { MAX_KEY_CHARACTERS } from './scan-keys.ts';
+import { MAX_DELETED_KEYS, MAX_KEY_CHARACTERS } from './scan-keys.ts';
 
 /** A page ends after this many rounds even if it is not full, which bounds the work for one request. */
 const MAX_ROUNDS = 16;
+/** A round that is still unclear after so many repeats, or about so many keys, is repeated with all tombstones. */
+const MAX_REPEATS = 3;
+const MAX_SHOWN_KEYS = MAX_DELETED_KEYS / 2;
+
+/** What a round asks for, if replicas may skip their decided tombstones. */
+interface Skipping {
+  /** The keys for which they must not. */
+  readonly shownKeys: readonly Key[];
+  readonly repeatCount: number;
+}
+
+const SKIP_ALL: Skipping = { shownKeys: [], repeatCount: 0 };
 
 /** A page that is being filled. */
 interface OpenPage {
   /** The keys of earlier rounds, in order, with their newest versions. A disputed key has none. */
   readonly versionByKey: Map<Key, Version | undefined>;
   readonly finishedRounds: number;
+  /** Undefined if this round and all later ones need all tombstones. */
+  readonly skipping: Skipping | undefined;
+  /** Counts the rounds that have begun, including repeated ones. */
+  readonly attempt: number;
   readonly round: PendingListing;
 }
 
@@ -27,6 +43,9 @@ interface OpenPage {
  * Coordinates client requests to list keys. In a round, it asks every member for its first matching keys, and
  * waits for a quorum of the replicas of every key range. `PendingListing` merges the replies. If deleted keys
  * leave the page short, the next round continues after them.
+ *
+ * Replicas skip the tombstones that a quorum is known to have. If the replies then disagree on some keys, the round is
+ * repeated, and the replicas show their tombstones of just those keys.
  */
 export class KeyLister {
   readonly #settings: Settings;
@@ -51,7 +70,14 @@ export class KeyLister {
   start(request: RequestId, listing: RangeListing, clientTimeout: Ticks | undefined, effects: Effects): void {
     const timeout = ticks(Math.max(this.#settings.operationTimeoutTicks, clientTimeout ?? 0));
     effects.setTimer(createTimerId('operation', request), timeout);
-    this.#beginRound(request, listing, { versionByKey: new Map(), finishedRounds: 0 }, effects);
+    const needsAllTombstones = listing.tombstones === 'all' || listing.asksAll === true;
+    const skipping = this.#settings.confirmIntervalTicks === 0 || needsAllTombstones ? undefined : SKIP_ALL;
+    this.#beginRound(
+      request,
+      listing,
+      { versionByKey: new Map(), finishedRounds: 0, skipping, attempt: 0 },
+      effects,
+    );
   }
 
   /** Restarts the current round of all listings with the members of the new ring. */
@@ -71,8 +97,10 @@ export class KeyLister {
     const settings = { replicas: this.#settings.replicas, quorum: this.#view.countNeeded('larger') };
     const isJointQuorum = (key: Key, nodes: readonly NodeId[]): boolean =>
       this.#view.getQuorum(key, 'larger').isReachedBy(nodes);
+    const attempt = progress.attempt + 1;
     this.#pages.set(request, {
       ...progress,
+      attempt,
       round: new PendingListing(
         listing,
         currentRing,
@@ -82,18 +110,27 @@ export class KeyLister {
       ),
     });
     const { range, ...plainListing } = listing;
-    const message: Message =
-      range === undefined
-        ? { kind: 'scan', request, listing }
-        : { kind: 'scan-range', request, listing: plainListing, range };
+    const { skipping } = progress;
+    const message: ScanRequest =
+      skipping === undefined
+        ? createFullScan(request, plainListing, range)
+        : {
+            kind: 'scan-sparse',
+            request,
+            attempt,
+            listing: plainListing,
+            range,
+            shownKeys: skipping.shownKeys,
+          };
     for (const member of members) effects.send(member, message);
   }
 
   /** Handles a member's reply. */
-  onScanned(from: NodeId, message: Extract<Message, { kind: 'scanned' }>, effects: Effects): void {
+  onScanned(from: NodeId, message: ScanReply, effects: Effects): void {
     const page = this.#pages.get(message.request);
     if (page === undefined) return;
-    page.round.addScan(from, message);
+    if (message.kind === 'scanned') page.round.addScan(from, message);
+    else if (message.attempt === page.attempt) page.round.addScan(from, message, 'sparse');
     this.#advance(message.request, page, effects);
   }
 
@@ -113,19 +150,28 @@ export class KeyLister {
 
   /** Once the round is complete, replies or begins the next one. */
   #advance(request: RequestId, page: OpenPage, effects: Effects): void {
-    const { round, versionByKey } = page;
+    const { round, versionByKey, skipping } = page;
     const result = round.page();
     if (result === undefined) return;
     if (result.kind === 'failed') return this.#giveUp(request, page, effects);
+    const unclearKeys = round.findUnclearKeys(skipping?.shownKeys ?? []);
+    if (unclearKeys.length > 0)
+      return this.#beginRound(
+        request,
+        round.listing,
+        { ...page, skipping: skipping && showKeys(skipping, unclearKeys) },
+        effects,
+      );
     const room = round.listing.limit - versionByKey.size;
     for (const key of result.keys.slice(0, room)) versionByKey.set(key, round.getVersion(key));
     const next = result.keys.length > room ? result.keys[room - 1] : result.next;
     const finishedRounds = page.finishedRounds + 1;
-    const characters = [...versionByKey.keys()].reduce((sum, key) => sum + key.length, 0);
+    const characters = countCharacters([...versionByKey.keys()]);
     const isFull = result.keys.length >= room || characters >= MAX_KEY_CHARACTERS;
     if (next === undefined || isFull || finishedRounds === MAX_ROUNDS)
       return this.#reply(request, page, next, effects);
-    this.#beginRound(request, { ...round.listing, after: next }, { versionByKey, finishedRounds }, effects);
+    const progress = { ...page, finishedRounds, skipping: page.skipping && SKIP_ALL };
+    this.#beginRound(request, { ...round.listing, after: next }, progress, effects);
   }
 
   /** Replies with the keys of the finished rounds, or fails if there was none. */
@@ -148,4 +194,15 @@ export class KeyLister {
       return { isDisputed: version === undefined, localRecord: isNewest ? record : undefined };
     });
   }
+}
+
+/** Returns what to ask for when a round is repeated. A replica that skips nothing, such as one of 0.14.0, leaves many keys unclear. */
+function showKeys({ shownKeys: earlier, repeatCount }: Skipping, keys: readonly Key[]): Skipping | undefined {
+  const shownKeys = [...earlier, ...keys];
+  const isTooLong = shownKeys.length > MAX_SHOWN_KEYS || countCharacters(shownKeys) > MAX_KEY_CHARACTERS;
+  return isTooLong || repeatCount === MAX_REPEATS ? undefined : { shownKeys, repeatCount: repeatCount + 1 };
+}
+
+function countCharacters(keys: readonly Key[]): number {
+  return keys.reduce((sum, key) => sum + key.length, 0);
 }

@@ -1,7 +1,9 @@
+import type { Key } from '../../../base/model/ids.ts';
 import type { ListedKey, RangeListing } from '../../../base/model/listing.ts';
 import { recordAt, type StoredRecord } from '../../../base/model/record.ts';
 import { isUnderPrefix } from '../../../base/model/reserved-keys.ts';
 import type { Tick } from '../../../base/model/time.ts';
+import type { ScanReply, ScanRequest } from './listing-message.ts';
 
 /** One replica's share of a listing: its first matching keys, with tombstones. `done` if no more follow. */
 export interface ScannedKeys {
@@ -21,6 +23,22 @@ export interface OrderedRecords {
 export const MAX_DELETED_KEYS = 4_096;
 /** A reply ends once its keys have this many characters. A page then takes no further round. */
 export const MAX_KEY_CHARACTERS = 1024 * 1024;
+
+/** @param skipDecided returns the records for a sparse reply, if the replica can give one */
+export function answerScan(
+  scan: ScanRequest,
+  store: OrderedRecords,
+  skipDecided: (shownKeys: readonly Key[]) => OrderedRecords | undefined,
+  now: Tick,
+): ScanReply {
+  const { request } = scan;
+  const range = scan.kind === 'scan' ? undefined : scan.range;
+  const listing = range === undefined ? scan.listing : { ...scan.listing, range };
+  const sparse = scan.kind === 'scan-sparse' ? skipDecided(scan.shownKeys) : undefined;
+  if (scan.kind === 'scan-sparse' && sparse !== undefined)
+    return { kind: 'scanned-sparse', request, attempt: scan.attempt, ...scanKeys(sparse, listing, now) };
+  return { kind: 'scanned', request, ...scanKeys(store, listing, now) };
+}
 
 /**
  * The replica side of a key listing: returns the first `limit` selected keys that have a value, and the

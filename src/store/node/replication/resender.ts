@@ -26,6 +26,7 @@ const REPLY_KINDS: Partial<Record<Message['kind'], Message['kind']>> = {
   hint: 'hinted',
   scan: 'scanned',
   'scan-range': 'scanned',
+  'scan-sparse': 'scanned',
 };
 
 interface UnansweredRequest {
@@ -141,5 +142,6 @@ function isReplyTo(reply: Message, sent: Message): boolean {
     return compareVersion(reply.ballot, sent.ballot) === 0;
   if (sent.kind === 'accept' && reply.kind === 'accepted')
     return compareVersion(reply.ballot, sent.record.version) === 0;
+  if (sent.kind === 'scan-sparse' && reply.kind === 'scanned-sparse') return reply.attempt === sent.attempt;
   return reply.kind === REPLY_KINDS[sent.kind];
 }

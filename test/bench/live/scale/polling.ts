@@ -6,7 +6,7 @@ import { RESERVED_PREFIX } from '../../../../src/base/model/reserved-keys.ts';
 import { KEY_CELLS } from '../../../../src/store/node/transactions/cell.ts';
 import { median } from '../../measure.ts';
 import { add, FILLED_VERSION, getRestMs, type ProbedCluster } from '../probed-cluster.ts';
-import { type Build, countListedKeys, openCluster, request, type ScalePlan } from './plan.ts';
+import { type Build, countListedKeys, OURS, openCluster, request, type ScalePlan } from './plan.ts';
 
 /** Of one poll, which follows the cursors up to the first key. */
 interface PollCost {
@@ -25,13 +25,16 @@ export interface Polling {
 
 const ROUTES = ['/kv', '/txn/kv'];
 const ROUND_MS = 1_000;
+/** A node that has started skips no tombstone until it has confirmed them all. */
+const CONFIRM_MS_PER_TOMBSTONE = 0.15;
 const WAITING_JOBS = 10;
 
 export async function* measurePolling(builds: readonly Build[], plan: ScalePlan): AsyncGenerator<Polling> {
   for (const build of builds) {
     await using cluster = await openCluster(build);
     await cluster.fill(() => createTombstones(plan.tombstoneCount));
-    await sleep(getRestMs(ROUTES.length * plan.tombstoneCount));
+    const keyCount = ROUTES.length * plan.tombstoneCount;
+    await sleep(getRestMs(keyCount) + (build.name === OURS ? keyCount * CONFIRM_MS_PER_TOMBSTONE : 0));
     for (const route of ROUTES) {
       for (const queue of ['used', 'new'])
         for (let job = 0; job < WAITING_JOBS; job += 1)
