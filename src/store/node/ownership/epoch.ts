@@ -1,5 +1,6 @@
 import { assert } from '../../../base/lib/assert.ts';
 import { finishHash, mixHash } from '../../../base/lib/hash.ts';
+import { findPartitionPoint } from '../../../base/lib/lower-bound.ts';
 import type { NodeId } from '../../../base/model/ids.ts';
 import type { Seat } from '../core/membership/seat.ts';
 
@@ -91,7 +92,9 @@ export function listVoters({ owners }: Epoch): readonly NodeId[] {
 
 /** Finds a node among the current and target owners. */
 export function findOwner(epoch: Epoch | undefined, id: NodeId): Owner | undefined {
-  return epoch === undefined ? undefined : presentAndFutureOwners(epoch).find((owner) => owner.id === id);
+  const owners = epoch === undefined ? [] : presentAndFutureOwners(epoch);
+  const owner = owners[findPartitionPoint(owners.length, (index) => (owners[index]?.id ?? id) < id)];
+  return owner?.id === id ? owner : undefined;
 }
 
 /** Returns a copy sorted by ID. */

@@ -315,7 +315,9 @@ export class HeartbeatTable implements MembershipView {
 
   /** Returns the row of `id`, or the row at which it would be inserted. */
   #findRow(id: number): number {
-    return lowerBound(this.#memberRows.ids, id);
+    const { ids } = this.#memberRows;
+    // Simulated nodes are numbered from 1, so their rows need no search.
+    return id <= ids.length && ids[id - 1] === id ? id - 1 : lowerBound(ids, id);
   }
 
   /**
