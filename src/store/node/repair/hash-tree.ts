@@ -42,6 +42,8 @@ interface TreeChange {
   readonly slice: number;
   readonly high: number;
   readonly low: number;
+  /** 1 for a new key, −1 for a removed one, and otherwise 0. */
+  readonly addedKeys: number;
 }
 
 /**
@@ -62,8 +64,11 @@ export function computeChange(key: Key, before: Version | undefined, after: Vers
     slice: sliceOfKey(key),
     high: hashChange(finishHash(high ^ key.length), before, after),
     low: hashChange(finishHash(low ^ key.length), before, after),
+    addedKeys: Number(after !== undefined) - Number(before !== undefined),
   };
 }
+
+export type ReadonlyHashTree = Pick<HashTree, 'hashAt' | 'getChildren' | 'isSame'>;
 
 /**
  * A Merkle tree over a set of (key, version) pairs, which `AntiEntropy` uses to find where two replicas
@@ -73,11 +78,13 @@ export function computeChange(key: Key, before: Version | undefined, after: Vers
  * Sources: Merkle, CRYPTO 1987; Bellare and Micciancio, EUROCRYPT 1997 (incremental hashing).
  */
 export class HashTree {
+  keyCount = 0;
   /** The upper and lower halves of each node's hash. Allocated at the first update. */
   #high: Int32Array | undefined;
   #low: Int32Array | undefined;
 
-  apply({ slice, high, low }: TreeChange): void {
+  apply({ slice, high, low, addedKeys }: TreeChange): void {
+    this.keyCount += addedKeys;
     this.#high ??= new Int32Array(FIRST_LEAF + SLICES);
     this.#low ??= new Int32Array(FIRST_LEAF + SLICES);
     toggleOnPath(this.#high, slice, high);

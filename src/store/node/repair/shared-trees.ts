@@ -6,11 +6,14 @@ import type { KeyVersion, Version } from '../../../base/model/version.ts';
 import type { ReplicaPlacement } from '../core/ring/ring.ts';
 import type { RecordStore } from '../replication/record-store.ts';
 import type { RingView } from '../ring/ring-view.ts';
-import { computeChange, HashTree, SLICES, sliceOfKey } from './hash-tree.ts';
+import { computeChange, HashTree, type ReadonlyHashTree, SLICES, sliceOfKey } from './hash-tree.ts';
 import type { SliceIndex } from './slice-index.ts';
 
 /** Pending changes are flushed to the trees at this count, even if no comparison needs them yet. */
 const MAX_PENDING_CHANGES = 8_192;
+
+/** Stands for the tree of every peer that shares no key. */
+const EMPTY_TREE: ReadonlyHashTree = new HashTree();
 
 /** The version of a key that the trees reflect (`before`), and its current durable version (`after`). */
 interface VersionChange {
@@ -20,6 +23,7 @@ interface VersionChange {
 
 /**
  * Maintains the hash trees for `AntiEntropy`: one per peer, over the durable records that both nodes own.
+ * A peer that shares no record has none.
  * Updates are applied lazily, so a frequently written key is hashed once per comparison. The trees are
  * rebuilt after a ring change, a few slices in each call to `build`.
  */
@@ -78,10 +82,13 @@ export class SharedTrees {
   }
 
   /** Returns the up-to-date tree over the keys shared with `peer`. `build` must have returned true. */
-  treeWith(peer: NodeId): HashTree {
-    assert(this.#ring === this.#view.ring && this.#builtSliceCount === SLICES, 'the hash trees are built');
-    this.#applyPendingChanges();
-    return this.#getOrCreateTree(peer);
+  treeWith(peer: NodeId): ReadonlyHashTree {
+    return this.#getCurrentTrees().get(peer) ?? EMPTY_TREE;
+  }
+
+  /** Returns the peers that share a record with this node. `build` must have returned true. */
+  listPeers(): Iterable<NodeId> {
+    return this.#getCurrentTrees().keys();
   }
 
   /** Returns how many keys this node has in a slice. */
@@ -95,6 +102,12 @@ export class SharedTrees {
     return shared.sort((a, b) => compareText(a.key, b.key));
   }
 
+  #getCurrentTrees(): ReadonlyMap<NodeId, HashTree> {
+    assert(this.#ring === this.#view.ring && this.#builtSliceCount === SLICES, 'the hash trees are built');
+    this.#applyPendingChanges();
+    return this.#trees;
+  }
+
   #applyPendingChanges(): void {
     for (const [key, change] of this.#pendingChanges) this.#applyChange(key, change);
     this.#pendingChanges.clear();
@@ -104,16 +117,17 @@ export class SharedTrees {
     const replicas = this.#view.getReplicas(key);
     if (!replicas.includes(this.#self)) return;
     const change = computeChange(key, before, after);
-    for (const peer of replicas) if (peer !== this.#self) this.#getOrCreateTree(peer).apply(change);
+    for (const peer of replicas) {
+      if (peer === this.#self) continue;
+      const tree = this.#trees.getOrInsertComputed(peer, () => new HashTree());
+      tree.apply(change);
+      if (tree.keyCount === 0) this.#trees.delete(peer);
+    }
   }
 
   /** Returns whether both this node and `peer` are replicas of the key. */
   #isShared(key: Key, peer: NodeId): boolean {
     const replicas = this.#view.getReplicas(key);
     return replicas.includes(this.#self) && replicas.includes(peer);
-  }
-
-  #getOrCreateTree(peer: NodeId): HashTree {
-    return this.#trees.getOrInsertComputed(peer, () => new HashTree());
   }
 }
