@@ -6,6 +6,7 @@ import { DEFAULT_SEAT } from '../../store/node/core/membership/seat.ts';
 import type { RecoveredLog } from '../../store/node/log-entry.ts';
 import type { NodeOptions } from '../../store/node/node-options.ts';
 import type { Note } from '../../store/node/note.ts';
+import { overrideSettings } from '../../store/node/profiles.ts';
 import type { Configuration } from './configuration.ts';
 import type { FaultInjection } from './fault-injection/fault-injection.ts';
 import type { FlightHeader } from './flight/flight-file.ts';
@@ -107,11 +108,13 @@ function createHeader(
     time: { systemOffset: readSystemOffset(), stored: folder.time },
     // Real nodes all have the default seat: no zone, and weight 1.
     founders: folder.isFounder ? [{ id: folder.nodeId, seat: DEFAULT_SEAT }] : [],
-    settings: {
-      ...createCoreSettings(folder.replicationFactor ?? DEFAULT_REPLICAS, configuration, maxMemoryBytes),
-      expectedOwners: boot.expectedOwners,
-      ...faultInjection?.settings,
-    },
+    settings: overrideSettings(
+      {
+        ...createCoreSettings(folder.replicationFactor ?? DEFAULT_REPLICAS, configuration, maxMemoryBytes),
+        expectedOwners: boot.expectedOwners,
+      },
+      faultInjection?.settings,
+    ),
     seed: randomInt(MAX_RANDOM),
     bootTick: now,
     nextIndex: boot.recovered.nextIndex,

@@ -1,6 +1,8 @@
 import type { HostPlan, Scenario, SettingsOverrides } from '../../scenario/scenario.ts';
 import { runsBuiltInStore } from '../../scenario/scenario.ts';
 import { isAtomicKind, type WorkloadPlan } from '../../sim/workloads/workload-plan.ts';
+import { LAN } from '../../store/node/profiles.ts';
+import { getCycleTicks } from '../../store/node/repair/comparison-cycle.ts';
 import { getLastActNumber, repeatActs } from './repeat-acts.ts';
 import { TortureError } from './torture-error.ts';
 
@@ -13,11 +15,8 @@ interface TorturePlanOptions {
 
 /** Scenarios with the `drill` profile use coarse ticks, each worth this many real milliseconds. */
 const MS_PER_DRILL_TICK = 20;
-/**
- * The default time between the end of the faults and the final check. It covers failure detection (up to 8 s)
- * and one round of replica comparison.
- */
-const CONVERGE_MS = 15_000;
+/** The default time between the end of the faults and the final check covers failure detection, and a cycle of anti-entropy. */
+const DETECTION_MS = 9_000;
 /** The minimum client timeout. It exceeds the five attempts of 200 ms that a real cluster makes. */
 const MIN_TIMEOUT_MS = 2_000;
 /** The minimum pause between two operations of a client. */
@@ -46,7 +45,7 @@ export function planTorture(scenario: Scenario, options: TorturePlanOptions): Sc
   if (scenario.workload?.finalReads)
     throw new TortureError('torture has no rounds or final reads; use swarm: true, or the command sweep');
   const { remarks, settings } = adaptSettings(scenario);
-  const { faultMs, convergeMs, repetition } = planTiming(scenario, options.timeMs);
+  const { faultMs, convergeMs, repetition } = planTiming(scenario, options);
   const acts = repeatActs(scenario.acts, repetition);
   const healAct = { kind: 'heal', at: faultMs, number: getLastActNumber(acts) + 1 } as const;
   // Clients keep running for the first quarter of the time to converge.
@@ -70,17 +69,18 @@ export function planTorture(scenario: Scenario, options: TorturePlanOptions): Sc
 }
 
 /** Decides how long the faults and the convergence after them last, and how the acts fill that time. */
-function planTiming({ profile, heal, endTick }: Scenario, requestedFaultMs: number | undefined) {
+function planTiming({ profile, heal, endTick, hosts }: Scenario, { timeMs, nodeCount }: TorturePlanOptions) {
   // In a real-time scenario, one tick is already one millisecond.
   const isRealTime = profile !== 'drill';
   const roundTicks = heal?.at ?? endTick;
   const naturalRoundMs = isRealTime ? roundTicks : roundTicks * MS_PER_DRILL_TICK;
-  const faultMs = requestedFaultMs ?? naturalRoundMs;
+  const faultMs = timeMs ?? naturalRoundMs;
   const roundCount = Math.max(1, Math.round(faultMs / naturalRoundMs));
   const fittedMsPerTick = faultMs / (roundCount * roundTicks);
   // A scenario that is already in real time is only compressed, never stretched.
   const msPerTick = isRealTime && faultMs >= roundTicks ? 1 : fittedMsPerTick;
-  const convergeMs = isRealTime ? (heal?.convergeTicks ?? CONVERGE_MS) : CONVERGE_MS;
+  const defaultMs = DETECTION_MS + getCycleTicks(LAN, (nodeCount ?? hosts.length) - 1);
+  const convergeMs = isRealTime ? (heal?.convergeTicks ?? defaultMs) : defaultMs;
   return { faultMs, convergeMs, repetition: { roundCount, roundTicks, msPerTick, endMs: faultMs } };
 }
 

@@ -7,6 +7,7 @@ import { hasCapacity } from '../node/cache/cache-settings.ts';
 import type { Node } from '../node/node.ts';
 import type { Note } from '../node/note.ts';
 import { resolveSettings } from '../node/profiles.ts';
+import { getCycleTicks } from '../node/repair/comparison-cycle.ts';
 import type { Settings } from '../node/settings.ts';
 import { resolveDesign } from '../simulated/design.ts';
 import { getRemovalDeadlineTicks } from '../simulated/detector-limits.ts';
@@ -105,7 +106,7 @@ export class BuiltInObserver extends StoreObserver<StoreNode, StoredRecord> {
 
   /** Returns a function that says whether the settings allow a correct node to lack a copy of a key in this run. */
   #createExcuse(settledTicks: number): (fate: KeyFate) => boolean {
-    const { antiEntropyIntervalTicks, hintLifeTicks } = this.#settings;
+    const { hintLifeTicks } = this.#settings;
     const size = this.run.scenario.hosts.length;
     const haveRingsDiffered = this.members.falseRemovals > 0 || this.#joinsBeforeRequests < size * (size - 1);
     // Stabilization only serves new replicas. One that has missed a write depends on anti-entropy.
@@ -113,9 +114,8 @@ export class BuiltInObserver extends StoreObserver<StoreNode, StoredRecord> {
       this.run.recorder.lostCount > 0 ||
       this.listFaults().some(({ kind }) => kind === 'link') ||
       haveRingsDiffered;
-    // A node compares its records with at most one member in each tick.
-    const roundTicks = Math.max(antiEntropyIntervalTicks, size);
-    const hasCompared = antiEntropyIntervalTicks > 0 && settledTicks >= 3 * roundTicks;
+    const cycleTicks = getCycleTicks(this.#settings, size - 1);
+    const hasCompared = cycleTicks > 0 && settledTicks >= 3 * cycleTicks;
     return ({ isDeleted, currentCopies }) =>
       hasCapacity(this.#settings) ||
       (isDeleted && hintLifeTicks > 0) ||

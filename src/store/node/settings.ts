@@ -123,6 +123,11 @@ export interface Settings extends CoreSettings, CacheSettings, Protections {
   /** The time in which a node compares its records once with every other member. 0 disables anti-entropy. */
   readonly antiEntropyIntervalTicks: Ticks;
   /**
+   * Whether a large cluster takes several of those intervals instead (`repair/comparison-cycle.ts`). No scenario sets it: it
+   * is on unless the interval is stated.
+   */
+  readonly stretchesCycle: boolean;
+  /**
    * The maximum lifetime of a hint, and the lifetime of a tombstone unless memory is short. 0 disables hinted
    * handoff and the purging of tombstones.
    */

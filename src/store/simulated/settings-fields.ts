@@ -6,8 +6,11 @@ import { withCheck } from '../../scenario/fields/with-check.ts';
 import type { SettingsOverrides } from '../../scenario/scenario.ts';
 import type { Settings } from '../node/settings.ts';
 
+/** The settings that a scenario may state. */
+export type StatedSetting = Exclude<keyof Settings, 'cellPrefix' | 'stretchesCycle'>;
+
 declare module '../../scenario/scenario.ts' {
-  interface SettingsOverrides extends Partial<Omit<Settings, 'cellPrefix'>> {
+  interface SettingsOverrides extends Partial<Pick<Settings, StatedSetting>> {
     readonly shortestLeaseTicks?: number;
     readonly bootLikeServer?: boolean;
   }
@@ -118,7 +121,7 @@ const FIELDS = {
   expiryIntervalTicks: ticks(1, 'interval at which a node deletes values whose time to live has passed'),
   antiEntropyIntervalTicks: ticks(
     0,
-    'anti-entropy: time in which a node compares its data with every other member; 0: never',
+    'anti-entropy: time in which a node compares its data with every other member; by default longer above ten nodes; 0: never',
   ),
   hintLifeTicks: ticks(
     0,
@@ -254,10 +257,7 @@ const FIELDS = {
   intentsOnReads: onOff('a transaction also holds the keys that it only reads or checks'),
   finishPrimaryLast: onOff('the decision of a transaction is kept until all its keys have their values'),
 } satisfies Readonly<
-  Record<
-    Exclude<keyof Settings, 'cellPrefix'> | 'shortestLeaseTicks' | 'bootLikeServer' | 'runLikeServer',
-    unknown
-  >
+  Record<StatedSetting | 'shortestLeaseTicks' | 'bootLikeServer' | 'runLikeServer', unknown>
 >;
 
 export const SETTING_NAMES: readonly string[] = Object.keys(FIELDS);

@@ -12,6 +12,7 @@ import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import { TIMERS } from '../timer.ts';
 import { ComparisonRound } from './comparison-round.ts';
+import { ComparisonSchedule } from './comparison-schedule.ts';
 import { FullMembership } from './full-membership.ts';
 import type { Handover } from './handover.ts';
 import { leafOfSlice, sliceOfLeaf, type TreeHash } from './hash-tree.ts';
@@ -41,8 +42,8 @@ interface AntiEntropyParts {
 }
 
 /**
- * Background repair: compares this node's records with each other member's in turn, once per
- * `antiEntropyIntervalTicks`. Keys are hashed into 1,024 slices, which are the leaves of a Merkle tree.
+ * Background repair: compares this node's records with each other member's in turn, once per cycle
+ * (`ComparisonSchedule`). Keys are hashed into 1,024 slices, which are the leaves of a Merkle tree.
  *
  * 1. This node sends its root hash in a `compare` message.
  * 2. For each hash that differs, the peer returns the child hashes or, for a leaf, the slice's keys and
@@ -64,13 +65,14 @@ export class AntiEntropy {
   readonly #clock: VersionClock;
   readonly #stabilizer: Handover;
   readonly #takeUnrequested: AntiEntropyParts['takeUnrequested'];
-  /** One Merkle tree per peer, over the keys that both nodes own. */
+  /** One Merkle tree per peer with shared keys, over the keys that both nodes own. */
   readonly #trees: SharedTrees;
   /** Knows whether every node that might store an old value is present. */
   readonly #fullMembership: FullMembership;
   readonly #purgeFloors: PurgeFloors;
   readonly #purgeLedger: PurgeLedger;
   readonly #tombstonePurge: TombstonePurge;
+  readonly #schedule: ComparisonSchedule;
   /** The comparisons in progress, by peer. */
   readonly #comparisons = new Map<NodeId, ComparisonRound>();
   /** The result of the last completed comparison with each peer. Cleared when the ring changes. */
@@ -79,8 +81,6 @@ export class AntiEntropy {
   #loggedCounter = 0;
   #requestCount = 0;
   #isBuildScheduled = false;
-  /** The member that was compared last, or 0 (below every ID) if there is none. */
-  #lastPeerId = 0;
 
   constructor(self: NodeId, settings: Settings, parts: AntiEntropyParts) {
     const { view, log, store, clock } = parts;
@@ -93,6 +93,7 @@ export class AntiEntropy {
     this.#stabilizer = parts.stabilizer;
     this.#takeUnrequested = parts.takeUnrequested;
     this.#trees = new SharedTrees(self, view, store);
+    this.#schedule = new ComparisonSchedule(settings, view);
     this.#fullMembership = new FullMembership(view, log, settings.agreedRing);
     this.#purgeFloors = new PurgeFloors(self, settings, this.#fullMembership, log.state);
     this.#purgeLedger = parts.purgeLedger;
@@ -167,7 +168,11 @@ export class AntiEntropy {
     this.#retryComparisons(now, effects);
     this.#fullMembership.rememberRingIfComplete();
     this.#tombstonePurge.onTimer(now, effects);
-    this.#compareWithNextPeer(now, effects);
+    this.#startComparison(this.#schedule.takeRegularTurn(), now, effects);
+    if (this.#schedule.hasExtraTurns && this.#prepareToCompare(now, effects)) {
+      const peer = this.#schedule.takeExtraTurn(this.#trees.listPeers(), (id) => this.#comparisons.has(id));
+      this.#startComparison(peer, now, effects);
+    }
     this.#scheduleTimer(effects);
   }
 
@@ -187,17 +192,17 @@ export class AntiEntropy {
   #retryComparisons(now: Tick, effects: Effects): void {
     for (const comparison of [...this.#comparisons.values()]) {
       const action = comparison.checkTimeout(now, this.#settings.offerRetryTicks);
-      if (action === 'give up' || !this.#view.isMember(comparison.peer))
-        this.#comparisons.delete(comparison.peer);
+      if (action === 'give up' || !this.#view.isMember(comparison.peer)) this.#abandon(comparison.peer);
       else if (action === 'repeat') this.#sendComparison(comparison, now, effects);
     }
   }
 
-  /** Starts a comparison with the next member, round-robin by ID, unless one is still in progress. */
-  #compareWithNextPeer(now: Tick, effects: Effects): void {
-    const { others } = this.#view;
-    const peer = others.find((member) => member > this.#lastPeerId) ?? others[0];
-    this.#lastPeerId = peer ?? 0;
+  #abandon(peer: NodeId): void {
+    this.#comparisons.delete(peer);
+    this.#schedule.prefer(peer);
+  }
+
+  #startComparison(peer: NodeId | undefined, now: Tick, effects: Effects): void {
     if (peer === undefined || this.#comparisons.has(peer)) return;
     const comparison = new ComparisonRound(peer, now);
     this.#comparisons.set(peer, comparison);
@@ -269,10 +274,8 @@ export class AntiEntropy {
     this.#purgeLedger.onCompared(from, message.purges, this.#clock.readDate(now), effects);
     const comparison = this.#comparisons.get(from);
     if (comparison === undefined || comparison.requestNumber !== message.round) return;
-    if (message.ring !== this.#view.fingerprint || !this.#prepareToCompare(now, effects)) {
-      this.#comparisons.delete(from);
-      return;
-    }
+    if (message.ring !== this.#view.fingerprint || !this.#prepareToCompare(now, effects))
+      return this.#abandon(from);
     const { startedAt, differingSlices } = comparison;
     const tree = this.#trees.treeWith(from);
     const differingNodes = message.nodes.filter((hash) => !tree.isSame(hash)).map(({ treeNode }) => treeNode);
@@ -319,6 +322,7 @@ export class AntiEntropy {
     });
     // What does not fit into the window is found again by the next comparison, of either node.
     if (this.#stabilizer.hasRoom(peer)) this.#stabilizer.offer(peer, keysToOffer, now, effects);
+    else if (keysToOffer.length > 0) this.#schedule.prefer(peer);
     this.#requestRecords(peer, this.#takeUnrequested(entriesToRequest, now), effects);
     return !hadDeletedValue && keysToOffer.length === 0 && entriesToRequest.length === 0;
   }
@@ -366,7 +370,7 @@ export class AntiEntropy {
   }
 
   #sendComparison(comparison: ComparisonRound, now: Tick, effects: Effects): void {
-    if (!this.#prepareToCompare(now, effects)) return void this.#comparisons.delete(comparison.peer);
+    if (!this.#prepareToCompare(now, effects)) return this.#abandon(comparison.peer);
     const tree = this.#trees.treeWith(comparison.peer);
     // A retry keeps the number of its request, so that a late reply to the first attempt still counts.
     if (comparison.isAnswered) this.#requestCount += 1;
@@ -377,14 +381,9 @@ export class AntiEntropy {
     effects.send(peer, { kind: 'compare', round: requestNumber, ...this.#ownState, nodes: treeHashes });
   }
 
-  /** Spaces the comparisons so that every member is compared once within the interval. */
   #scheduleTimer(effects: Effects): void {
-    const { antiEntropyIntervalTicks, offerRetryTicks } = this.#settings;
-    const intervalPerPeer = Math.floor(antiEntropyIntervalTicks / Math.max(1, this.#view.others.length));
-    // A node cannot serve its lost keys until it has compared with its peers, so hurry.
-    const delay =
-      this.#log.state.lostKeys.size > 0 ? Math.min(intervalPerPeer, offerRetryTicks) : intervalPerPeer;
-    effects.setTimer(TIMERS.compare, ticks(Math.max(1, delay)));
+    const hasLostKeys = this.#log.state.lostKeys.size > 0;
+    effects.setTimer(TIMERS.compare, this.#schedule.getDelay({ hasLostKeys }));
   }
 }
 

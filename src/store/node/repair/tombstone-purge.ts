@@ -12,6 +12,7 @@ import type { RecordStore } from '../replication/record-store.ts';
 import type { Settings } from '../settings.ts';
 import { TIMERS } from '../timer.ts';
 import { LOCK_CELLS } from '../transactions/cell.ts';
+import { getSettlingTicks } from './comparison-cycle.ts';
 import { sliceOfKey } from './hash-tree.ts';
 import type { PurgeFloors } from './purge-floors.ts';
 import { intersectHistories, type PurgeHistory } from './purge-history.ts';
@@ -149,7 +150,7 @@ export class TombstonePurge {
     const comparisons = this.#summarizeComparisons(now);
     if (comparisons === undefined) return undefined;
     const { startedAt, results, differs } = comparisons;
-    const settlingTicks = this.#getSettlingTicks(results.length);
+    const settlingTicks = getSettlingTicks(this.#settings, results.length);
     if (startedAt - (this.#steadySince?.at ?? now) < settlingTicks) return undefined;
     const histories = results.flatMap(({ history }) => history ?? []);
     return {
@@ -164,7 +165,7 @@ export class TombstonePurge {
   #purgeLocks(now: Tick, effects: Effects): void {
     const comparisons = this.#summarizeComparisons(now);
     if (comparisons === undefined) return;
-    const latest = comparisons.startedAt - this.#getSettlingTicks(comparisons.results.length);
+    const latest = comparisons.startedAt - getSettlingTicks(this.#settings, comparisons.results.length);
     const purged: StoredRecord[] = [];
     for (const [key, seenAt] of this.#lockSeenAt) {
       if (seenAt > latest) break;
@@ -184,15 +185,6 @@ export class TombstonePurge {
     const differingSlices = new Set(results.flatMap((result) => [...result.differingSlices]));
     const startedAt = Math.min(now, ...results.map((result) => result.startedAt)) as Tick;
     return { startedAt, results, differs: (slice) => differingSlices.has(slice) };
-  }
-
-  /** Returns the time after which the writes that began before a tombstone are decided. */
-  #getSettlingTicks(peerCount: number): number {
-    const { hintLifeTicks, antiEntropyIntervalTicks } = this.#settings;
-    return Math.min(
-      hintLifeTicks,
-      (SETTLING_INTERVALS + SETTLING_CYCLES * peerCount) * antiEntropyIntervalTicks,
-    );
   }
 
   /** Removes the tombstones, and raises the floors of their slices: the versions up to which records are refused. */
@@ -217,10 +209,6 @@ interface Comparisons extends Pick<PurgePermit, 'differs'> {
   readonly startedAt: Tick;
   readonly results: readonly ComparisonResult[];
 }
-
-/** A cycle of anti-entropy and the longest operation, which on real nodes is ten of its intervals. Both have a margin. */
-const SETTLING_CYCLES = 2;
-const SETTLING_INTERVALS = 12;
 
 /** Sorts below the version of every record. */
 const LOWEST_VERSION = { counter: -1, writer: 0 as NodeId, incarnation: 0 };
