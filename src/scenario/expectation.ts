@@ -142,3 +142,11 @@ export const REQUIRED_STORE_CHECKERS: readonly CheckerName[] = [
 
 /** The time for recovery, unless the scenario gives one or the failover is slow. */
 export const DEFAULT_RECOVERY_TICKS = 60_000;
+
+/** Whether the replicas of each key must be equal at the end of the run. */
+export function expectsEqualReplicas(expectations: readonly Expectation[]): boolean {
+  return expectations.some(
+    ({ checker, wanted }) =>
+      (checker === 'convergence' || checker === 'exact-replicas') && wanted === 'holds',
+  );
+}

@@ -1,5 +1,7 @@
+import { countCycleIntervals } from '../../base/model/peer-cycle.ts';
 import type { Profile } from '../../base/model/profile.ts';
 import type { WorkloadPlan } from '../../sim/workloads/workload-plan.ts';
+import { expectsEqualReplicas } from '../expectation.ts';
 import type { ExpansionContext } from '../faults/expansion/expansion.ts';
 import { getLastTick } from '../faults/hosts/crash-point.ts';
 import { estimateMaxLatency } from '../faults/links/latency.ts';
@@ -44,9 +46,8 @@ export function planSchedule(file: ScenarioFile, context: ExpansionContext): Sch
     heal,
     workload: planWorkload(file),
     network: { latency: file.network.latency },
-    profile: file.profile,
   };
-  return { heal, endTick: file.end ?? getDefaultEnd(plan, lastActTick) };
+  return { heal, endTick: file.end ?? getDefaultEnd(plan, lastActTick, getRepairTicks(file)) };
 }
 
 function findLastTick(acts: Scenario['acts']): number {
@@ -54,25 +55,37 @@ function findLastTick(acts: Scenario['acts']): number {
 }
 
 function getDefaultEnd(
-  { heal, workload, network, profile }: Pick<Scenario, 'heal' | 'workload' | 'network' | 'profile'>,
+  { heal, workload, network }: Pick<Scenario, 'heal' | 'workload' | 'network'>,
   lastActTick: number,
+  repairTicks: number,
 ): number {
   if (heal !== undefined) return heal.at + heal.convergeTicks;
   // Without `heal`, `converge` does not apply: the run ends the default time after its last activity.
   const latency = estimateMaxLatency(network.latency, LATENCY_TAIL_FACTOR);
   const workloadEndTick = workload === undefined ? 0 : estimateWorkloadEnd(workload, latency);
-  return Math.max(lastActTick, workloadEndTick) + CONVERGE_TICKS[profile];
+  return Math.max(lastActTick, workloadEndTick) + repairTicks;
 }
 
 /** A file cannot state the end of a run that waits for its clients, so after a change that end must follow anew. */
 export function withImpliedEnd(scenario: Scenario): Scenario {
   if (scenario.startup?.endsWithClients !== true) return scenario;
-  return { ...scenario, endTick: getDefaultEnd(scenario, findLastTick(scenario.acts)) };
+  return {
+    ...scenario,
+    endTick: getDefaultEnd(scenario, findLastTick(scenario.acts), CONVERGE_TICKS[scenario.profile]),
+  };
 }
 
 /** Final reads wait for services themselves, for as long as it takes. */
-function getDefaultConverge({ system, recovery, profile }: ScenarioFile): number {
-  return system !== undefined && recovery !== undefined ? 1 : CONVERGE_TICKS[profile];
+function getDefaultConverge(file: ScenarioFile): number {
+  return file.system !== undefined && file.recovery !== undefined ? 1 : getRepairTicks(file);
+}
+
+/** A run that waits for equal replicas of the built-in store grows with the cycle of its anti-entropy. */
+function getRepairTicks({ profile, system, protocol, settings, cluster, expect }: ScenarioFile): number {
+  const hasDefaultCycle =
+    profile !== 'classic' && (system ?? protocol) === undefined && !('antiEntropyIntervalTicks' in settings);
+  const factor = hasDefaultCycle && expectsEqualReplicas(expect) ? countCycleIntervals(cluster.nodes - 1) : 1;
+  return Math.ceil(factor * CONVERGE_TICKS[profile]);
 }
 
 /**

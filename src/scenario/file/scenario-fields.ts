@@ -118,7 +118,10 @@ export function createScenarioSchema(
       [],
     ),
     heal: optional(healField, 'tick at which all faults end and all hosts are brought up'),
-    converge: optional(durationOrZero, 'time to converge after heal; 1000 by default, 20000 in profile lan'),
+    converge: optional(
+      durationOrZero,
+      'time to converge after heal; 1000 by default, 20000 in profile lan; more if over ten nodes of the store must converge',
+    ),
     end: optional(duration, 'length of the run; heal + converge by default'),
     recovery: optional(
       duration,

@@ -6,10 +6,12 @@ import { hasCapacity } from '../node/cache/cache-settings.ts';
 import { resolveSettings } from '../node/profiles.ts';
 import type { Settings } from '../node/settings.ts';
 import { listStatedSettings } from './design.ts';
+import type { StatedSetting } from './settings-fields.ts';
+import { listShortConvergence } from './short-convergence.ts';
 
 /** A group of settings that is used only under a condition. */
 interface Dependency {
-  readonly names: readonly (Exclude<keyof Settings, 'cellPrefix'> | 'shortestLeaseTicks')[];
+  readonly names: readonly (StatedSetting | 'shortestLeaseTicks')[];
   readonly isMet: (settings: Settings) => boolean;
   /** Follows the words "has no effect". */
   readonly remedy: string;
@@ -122,5 +124,5 @@ export function listIdleSettings(scenario: Scenario): readonly string[] {
 
 /** Returns the notes that a report on a run begins with. */
 export function listRemarks(scenario: Scenario): readonly string[] {
-  return [...scenario.remarks, ...listIdleSettings(scenario)];
+  return [...scenario.remarks, ...listIdleSettings(scenario), ...listShortConvergence(scenario)];
 }
