@@ -1,8 +1,10 @@
 import { majorityOf } from '../../../base/lib/numbers.ts';
 import type { NodeId } from '../../../base/model/ids.ts';
+import { countCycleIntervals } from '../../../base/model/peer-cycle.ts';
 import { type Tick, ticks } from '../../../base/model/time.ts';
 import type { Effects } from '../effect.ts';
 import type { Message } from '../message.ts';
+import { PeerRotation } from '../ring/peer-rotation.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 import { TIMERS } from '../timer.ts';
@@ -25,6 +27,9 @@ interface Sample {
  * A peer reads its clock between the request and the reply, which bounds the difference from both sides. A reply
  * that is too slow to decide is ignored, so a delay never makes a clock look right or wrong. The sample of a silent
  * peer stays valid until this node's own clock leaps, or until it is old and another owner disagrees.
+ *
+ * A confirmed clock is compared with a few members in each interval, in turn. All are asked at once if half of those differ
+ * from it, since only a majority's replies to one request can move a date.
  */
 export class ClockComparison {
   /** Undefined if the date follows the node's own clock. */
@@ -34,6 +39,11 @@ export class ClockComparison {
   readonly #clock: WallClock;
   readonly #samples = new Map<NodeId, Sample>();
   readonly #onAgreed = new Map<NodeId, (now: Tick) => void>();
+  readonly #rotation: PeerRotation;
+  /** By how much two dates may differ before one of them is corrected or found wrong. */
+  readonly #tolerance: number;
+  /** How many members had their turn last, and how many replies differed. Undefined if all were asked last. */
+  #turn: { readonly size: number; differingCount: number } | undefined;
   #lastInputAt = Number.NEGATIVE_INFINITY;
   #comparingUntil = 0;
   /** The date at which the comparison last started over. */
@@ -50,6 +60,8 @@ export class ClockComparison {
     this.#settings = settings;
     this.#view = view;
     this.#clock = clock;
+    this.#rotation = new PeerRotation(view.self);
+    this.#tolerance = this.time?.tolerance ?? settings.maxClockSkewTicks;
     clock.status = 'comparing';
   }
 
@@ -108,16 +120,39 @@ export class ClockComparison {
     return epoch?.owners.map(({ id }) => id) ?? Array.from(members, (id) => id as NodeId);
   }
 
-  /** Asks all members for their dates. Called by the timer, and when the owners have changed. */
+  get #intervalTicks(): number {
+    return Math.ceil(this.#settings.maxClockSkewTicks / COMPARISONS_PER_SKEW);
+  }
+
+  /** For how long a sample is recent: the tolerated skew, and the time by which a cycle exceeds one interval. */
+  get #recentTicks(): number {
+    const extraIntervals = Math.ceil(countCycleIntervals(this.#view.others.length)) - 1;
+    return this.#settings.maxClockSkewTicks + extraIntervals * this.#intervalTicks;
+  }
+
+  onTimer(now: Tick, effects: Effects): void {
+    this.#updateStatus(now);
+    const isDisputed = this.#turn !== undefined && 2 * this.#turn.differingCount >= this.#turn.size;
+    if (isDisputed || this.#clock.status !== 'confirmed') return this.compare(now, effects);
+    const members = this.#rotation.takeInterval(this.#view.others);
+    this.#turn = { size: members.length, differingCount: 0 };
+    this.#ask(members, now, effects);
+  }
+
+  /** Asks all members for their dates. Called when the owners have changed. */
   compare(now: Tick, effects: Effects): void {
-    const { maxClockSkewTicks, offerRetryTicks, operationTimeoutTicks } = this.#settings;
     const { others, members } = this.#view;
     // A node that does not know the ring has nobody to ask yet.
-    if (members.length === 0) this.#comparingUntil = now + operationTimeoutTicks;
+    if (members.length === 0) this.#comparingUntil = now + this.#settings.operationTimeoutTicks;
     this.#updateStatus(now);
+    this.#turn = undefined;
+    this.#ask(others, now, effects);
+  }
+
+  #ask(members: readonly NodeId[], now: Tick, effects: Effects): void {
     const request: Message = { kind: 'date-wanted', askedAt: this.#clock.readUnconfirmed(now) };
-    for (const member of others) effects.send(member, request);
-    const interval = Math.ceil(maxClockSkewTicks / COMPARISONS_PER_SKEW);
+    for (const member of members) effects.send(member, request);
+    const [interval, { offerRetryTicks }] = [this.#intervalTicks, this.#settings];
     const isUrgent = this.#clock.status === 'comparing';
     effects.setTimer(TIMERS.clocks, ticks(isUrgent ? Math.min(interval, offerRetryTicks) : interval));
   }
@@ -131,6 +166,8 @@ export class ClockComparison {
     // The reply may have waited through a suspension, which its round trip does not show.
     if (this.time !== undefined && askedAt < this.#comparingSince) return;
     if (this.time?.onReply(from, reply, this.#owners, now)) return this.#startOver(now, effects);
+    const differs = leastSkew > this.#tolerance || mostSkew < -this.#tolerance;
+    if (differs && this.#turn !== undefined) this.#turn.differingCount += 1;
     if (leastSkew > limit) this.#samples.set(from, { skew: leastSkew, takenAt: now });
     else if (mostSkew < -limit) this.#samples.set(from, { skew: mostSkew, takenAt: now });
     else if (leastSkew >= -limit && mostSkew <= limit) this.#samples.set(from, { skew: 0, takenAt: now });
@@ -154,15 +191,16 @@ export class ClockComparison {
     const majority = majorityOf(owners.length);
     // A dead owner must not confirm both sides of a later disagreement.
     const disputedAt = Math.max(...samples.filter(({ skew }) => skew !== 0).map(({ takenAt }) => takenAt));
+    const recentTicks = this.#recentTicks;
     const agreedAt = samples
-      .filter(({ skew, takenAt }) => skew === 0 && takenAt >= disputedAt - this.#settings.maxClockSkewTicks)
+      .filter(({ skew, takenAt }) => skew === 0 && takenAt >= disputedAt - recentTicks)
       .map(({ takenAt }) => takenAt);
     // An owner that has not replied yet may have kept the cluster's time.
     const isEarly =
       this.#awaitsTime(now) &&
       owners.some((owner) => !this.#samples.has(owner) && this.time?.needsReplyFrom(owner));
     const confirmedAt = isEarly ? undefined : agreedAt.sort((a, b) => b - a)[majority - 1];
-    if (confirmedAt !== undefined) this.#clock.freshUntil = confirmedAt + this.#settings.maxClockSkewTicks;
+    if (confirmedAt !== undefined) this.#clock.freshUntil = confirmedAt + recentTicks;
     this.#clock.status = confirmedAt === undefined ? this.#judgeDoubt(samples, majority, now) : 'confirmed';
     if (confirmedAt === undefined || this.time === undefined) return;
     this.time.confirm(now);

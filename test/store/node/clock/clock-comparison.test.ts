@@ -140,3 +140,39 @@ test("a silent owner's old sample confirms no clock that another owner disputes"
   for (const offsets of [[0, 0], [0], [1_750]]) compare(node, offsets);
   t.is(node.node.wallClock.status, 'unconfirmed');
 });
+
+/** Lets an interval pass, in which all owners that are asked reply. Returns how many were asked. */
+function replyInTurn(node: AgreedNode, getOffset: (owner: number) => number): number {
+  node.now += 50;
+  const asked = sends(node.elapse(TIMERS.clocks)).filter(({ message }) => message.kind === 'date-wanted');
+  for (const { to } of asked)
+    node.receive(to, { kind: 'date', askedAt: tick(node.now), date: tick(node.now + getOffset(to)) });
+  return asked.length;
+}
+
+test('a confirmed clock among many is compared with nine in each interval, and one wrong owner never unsettles it', (t) => {
+  const node = startNode(250);
+  t.is(
+    replyInTurn(node, () => 0),
+    249,
+  );
+  for (let interval = 0; interval < 60; interval += 1) {
+    t.is(
+      replyInTurn(node, (owner) => (owner === 100 ? 900 : 0)),
+      9,
+    );
+    t.is(node.node.wallClock.status, 'confirmed');
+    t.true(node.now <= node.node.wallClock.freshUntil);
+  }
+  t.deepEqual(
+    node.node.clockSkews.map(({ node: id }) => id as number),
+    [100],
+  );
+});
+
+test('a clock among many that differs from those in turn is compared with all, and found wrong', (t) => {
+  const node = startNode(60);
+  replyInTurn(node, () => 0);
+  t.deepEqual([replyInTurn(node, () => 900), replyInTurn(node, () => 900)], [9, 59]);
+  t.is(node.node.wallClock.status, 'wrong');
+});
