@@ -9,6 +9,7 @@ import { createFirstEpoch, isSameCluster, presentAndFutureOwners } from '../owne
 import { isLossReport, isResolved, type RingChangeRequest } from '../ownership/ring-change-request.ts';
 import type { ClaimVerdict, IdentityMessage, ProcessIdentity } from './identity-message.ts';
 import { isSameProcess } from './identity-message.ts';
+import { LengthReports } from './length-reports.ts';
 import { toProcessEntry } from './process-entry.ts';
 import type { Predecessor } from './process-table.ts';
 
@@ -36,6 +37,7 @@ export class Claim {
   /** When each owner that had already replied was sent a new claim. */
   readonly #askedAgainAt = new Map<NodeId, Tick>();
   readonly #startedAt: Tick;
+  readonly #reports: LengthReports;
   /** The identity that this process claims. */
   #process: ProcessIdentity;
   #isDiskOutdated = false;
@@ -52,6 +54,7 @@ export class Claim {
     this.#log = log;
     this.#predecessors = log.state.processes.listPredecessors(id, log.durableLength);
     this.#startedAt = now;
+    this.#reports = new LengthReports(id);
     this.#process = {
       // The boot count in `options` may be behind what the log records, so stay above the predecessor's.
       incarnation: Math.max(incarnation, (log.state.processes.latest.get(id)?.incarnation ?? 0) + 1),
@@ -117,7 +120,13 @@ export class Claim {
   reportLogLength(effects: Effects): void {
     // This process is now the last one to have used the disk, so it names itself as the predecessor.
     const self = { process: this.#process, logLength: this.#log.durableLength };
-    for (const to of this.#registrars) this.#sendClaimTo(to, self, /* isOutdated */ false, effects);
+    for (const to of this.#reports.takeRecipients(this.#registrars, self.logLength))
+      this.#sendClaimTo(to, self, /* isOutdated */ false, effects);
+  }
+
+  /** Called when another node claims its own ID. */
+  onPeerClaim(from: NodeId, claimant: ProcessIdentity): void {
+    this.#reports.onClaim(from, claimant);
   }
 
   /** Adopts `epoch` if it is newer and belongs to this cluster. */
@@ -156,6 +165,8 @@ export class Claim {
     this.#losses.delete(from);
     const previousVerdict = this.#verdicts.get(from)?.verdict;
     this.#verdicts.set(from, { verdict, receivedAt: now });
+    if (verdict === 'granted') this.#reports.onGranted(from);
+    else if (verdict !== previousVerdict) this.#reports.onNewRefusal();
     return previousVerdict !== verdict;
   }
 

@@ -38,7 +38,10 @@ export class Identity {
 
   /** Handles a claim or a reply to one. `isSenderUp` is the failure detector's opinion of the sender. */
   receive(from: NodeId, message: IdentityMessage, isSenderUp: boolean, now: Tick, effects: Effects): void {
-    if (message.kind === 'claim') return this.#registrar.receive(from, message, isSenderUp, effects);
+    if (message.kind === 'claim') {
+      this.claim.onPeerClaim(from, message.claimant);
+      return this.#registrar.receive(from, message, isSenderUp, effects);
+    }
     const { verdict, newestIncarnation } = message;
     if (this.claim.namePredecessor(from, message, now, effects)) return;
     const isNewVerdict = this.claim.receive(from, message, now);
