@@ -17,6 +17,7 @@ import { benchInputs } from './inputs.ts';
 import { benchKernel } from './kernel.ts';
 import { benchLarge } from './large.ts';
 import { benchLevels } from './levels.ts';
+import { benchManyNodes } from './many-nodes.ts';
 import { type Figure, isKept } from './measure.ts';
 import { benchMemory } from './memory.ts';
 import { benchPace } from './pace.ts';
@@ -45,6 +46,7 @@ const BENCHMARKS: Readonly<
   swarm: benchSwarm,
   kernel: benchKernel,
   large: benchLarge,
+  'many-nodes': benchManyNodes,
   check: checks,
   'anti-entropy': benchAntiEntropy,
   ring: benchRing,
