@@ -8,6 +8,7 @@ const SHRINK_FACTOR = 7 / 8;
 
 interface WaitingOperation {
   readonly tryStart: () => boolean;
+  readonly weight: number;
   readonly queuedAt: number;
 }
 
@@ -18,40 +19,45 @@ interface WaitingOperation {
  * The limit follows AIMD (Chiu and Jain, "Analysis of the increase and decrease algorithms", 1989). It grows
  * by one per `limit` fast replies, and shrinks by an eighth after a slow reply, at most once per `limit`
  * replies.
+ *
+ * An operation also has a weight: the memory that it holds while it runs. Their sum has a fixed limit.
  */
 export class ConcurrencyLimit {
   readonly #slowMs: number;
+  readonly #maxWeight: number;
   readonly #now: () => number;
   readonly #schedule: (callback: () => void) => void;
   readonly #queue = new Queue<WaitingOperation>();
   /** Fractional, because each fast reply adds `1 / #limit`. */
   #limit = MIN_LIMIT;
   #runningCount = 0;
+  #runningWeight = 0;
   /** How many more replies must arrive before the limit may shrink again. */
   #repliesUntilShrink = 0;
 
   /**
-   * @param slowMs a reply that takes at least this long counts as slow; should be well below the timeout
+   * @param limits a reply that takes `slowMs` counts as slow, so that should be well below the timeout
    * @param now returns the time in milliseconds
    * @param schedule runs the callback that starts queued operations, either immediately or deferred
    */
   constructor(
-    slowMs: number,
+    { slowMs, maxWeight }: { readonly slowMs: number; readonly maxWeight: number },
     now: () => number,
     schedule: (callback: () => void) => void = (callback) => callback(),
   ) {
     this.#slowMs = slowMs;
+    this.#maxWeight = maxWeight;
     this.#now = now;
     this.#schedule = schedule;
   }
 
   /**
    * Starts an operation now, or queues it if the limit is reached.
-   * @param tryStart returns whether the operation started. If it did, the caller must call `finish` later.
+   * @param tryStart returns whether the operation started. If it did, the caller must call `finish` later, with the same weight.
    */
-  run(tryStart: () => boolean): void {
-    if (this.#runningCount >= this.#limit) this.#queue.push({ tryStart, queuedAt: this.#now() });
-    else this.#start(tryStart);
+  run(tryStart: () => boolean, weight = 0): void {
+    if (this.#hasRoom(weight)) this.#start(tryStart, weight);
+    else this.#queue.push({ tryStart, weight, queuedAt: this.#now() });
   }
 
   /** How long the oldest queued operation has waited, as an estimate of the wait for a new one. */
@@ -61,8 +67,9 @@ export class ConcurrencyLimit {
   }
 
   /** Reports that an operation has finished. Adjusts the limit and starts queued operations. */
-  finish(durationMs: number): void {
+  finish(durationMs: number, weight = 0): void {
     this.#runningCount -= 1;
+    this.#runningWeight -= weight;
     this.#repliesUntilShrink -= 1;
     if (durationMs < this.#slowMs) this.#limit = Math.min(MAX_LIMIT, this.#limit + 1 / this.#limit);
     else if (this.#repliesUntilShrink <= 0) {
@@ -72,17 +79,24 @@ export class ConcurrencyLimit {
     if (this.#queue.length > 0) this.#schedule(() => this.#startQueued());
   }
 
+  /** The last operation may pass the limit of weight, so that each can start, and none waits for lighter ones. */
+  #hasRoom(weight: number): boolean {
+    return this.#runningCount < this.#limit && (weight === 0 || this.#runningWeight < this.#maxWeight);
+  }
+
   #startQueued(): void {
-    while (this.#runningCount < this.#limit) {
-      const next = this.#queue.shift();
-      if (next === undefined) return;
-      this.#start(next.tryStart);
+    for (let next = this.#queue.first; next && this.#hasRoom(next.weight); next = this.#queue.first) {
+      this.#queue.shift();
+      this.#start(next.tryStart, next.weight);
     }
   }
 
-  #start(tryStart: () => boolean): void {
+  #start(tryStart: () => boolean, weight: number): void {
     // Counted first, because the operation may finish, and call `finish`, before `tryStart` returns.
     this.#runningCount += 1;
-    if (!tryStart()) this.#runningCount -= 1;
+    this.#runningWeight += weight;
+    if (tryStart()) return;
+    this.#runningCount -= 1;
+    this.#runningWeight -= weight;
   }
 }

@@ -24,6 +24,8 @@ const SLOW_REPLY_DIVISOR = 3;
 const PAUSE_CHECK_MS = 100;
 /** After a process pause, writes are held this long, so that closed connections are noticed first. */
 const CLOSE_EVENTS_DELAY_MS = 50;
+/** Shorter values take a few megabytes even if as many operations run as ever can. */
+const MIN_WEIGHED_LENGTH = 2_048;
 
 const TIMED_OUT: OperationResult = { kind: 'unknown', reason: 'timeout' };
 const UNAVAILABLE: OperationResult = { kind: 'failed', reason: 'unavailable' };
@@ -37,6 +39,8 @@ export interface ClientConnection {
 /** A client request that has not been answered yet. */
 interface QueuedRequest {
   readonly operation: Operation;
+  /** An attempt may hold a copy of this node's value of the key. Its length, unless it is small. */
+  readonly weight: number;
   /** Both run in the tracing span of the request, whichever timer or message calls them. */
   readonly startAttempt: () => boolean;
   readonly reply: ReplyHandler;
@@ -102,7 +106,11 @@ export class RequestQueue {
     this.defaultTimeoutMs = ATTEMPTS_PER_TIMEOUT * attemptTimeoutMs;
     const slowMs = attemptTimeoutMs / SLOW_REPLY_DIVISOR;
     // Queued operations start in a microtask, because the core must finish its current step first.
-    this.#concurrencyLimit = new ConcurrencyLimit(slowMs, () => performance.now(), queueMicrotask);
+    this.#concurrencyLimit = new ConcurrencyLimit(
+      { slowMs, maxWeight: readBudget.limitBytes },
+      () => performance.now(),
+      queueMicrotask,
+    );
   }
 
   /**
@@ -132,8 +140,10 @@ export class RequestQueue {
     const deadline = now + (clientTimeoutMs ?? this.#getDefaultTimeoutMs(operation));
     this.#lastTicket += 1;
     const ticket = this.#lastTicket;
+    const storedLength = this.#getRuntime()?.core?.getValueLength(operation.key) ?? 0;
     this.#pending.set(ticket, {
       operation,
+      weight: storedLength < MIN_WEIGHED_LENGTH ? 0 : storedLength,
       startAttempt: this.bindToTrace(() => this.#startAttempt(ticket)),
       reply: this.bindToTrace(reply),
       connection,
@@ -193,7 +203,7 @@ export class RequestQueue {
 
   #enqueueAttempt(ticket: number): void {
     const queued = this.#pending.get(ticket);
-    if (queued !== undefined) this.#concurrencyLimit.run(queued.startAttempt);
+    if (queued !== undefined) this.#concurrencyLimit.run(queued.startAttempt, queued.weight);
   }
 
   /** Starts one attempt. Returns false if the request was answered or rescheduled instead. */
@@ -219,7 +229,10 @@ export class RequestQueue {
       if (isSafeToRetry) this.#retry(ticket, queued, result, decision);
       else this.#reply(ticket, result, decision);
       // A large value is slow by nature, which must not look like overload.
-      this.#concurrencyLimit.finish(repliedAt - queued.startedAt - this.#transferMs(operation));
+      this.#concurrencyLimit.finish(
+        repliedAt - queued.startedAt - this.#transferMs(operation),
+        queued.weight,
+      );
     };
     runtime.request(operation, onReply, getClientTimeouts(queued, now));
     return true;

@@ -16,7 +16,7 @@ function countStartedAtOnce(limit: ConcurrencyLimit, count: number): number {
 }
 
 test('operations beyond the limit wait in order, and start as others complete', (t) => {
-  const limit = new ConcurrencyLimit(50, () => 0);
+  const limit = new ConcurrencyLimit({ slowMs: 50, maxWeight: 100 }, () => 0);
   const order: number[] = [];
   for (let index = 0; index < 10_000; index += 1)
     limit.run(() => {
@@ -33,7 +33,7 @@ test('operations beyond the limit wait in order, and start as others complete', 
 });
 
 test('the limit grows while replies are fast, and shrinks when they are slow', (t) => {
-  const limit = new ConcurrencyLimit(50, () => 0);
+  const limit = new ConcurrencyLimit({ slowMs: 50, maxWeight: 100 }, () => 0);
   const complete = (count: number, tookMs: number) => {
     for (let index = 0; index < count; index += 1) {
       limit.run(() => true);
@@ -48,7 +48,7 @@ test('the limit grows while replies are fast, and shrinks when they are slow', (
 });
 
 test('thousands of operations that are no longer wanted free the queue at once', (t) => {
-  const limit = new ConcurrencyLimit(50, () => 0);
+  const limit = new ConcurrencyLimit({ slowMs: 50, maxWeight: 100 }, () => 0);
   countStartedAtOnce(limit, 200);
   for (let index = 0; index < 50_000; index += 1) limit.run(() => false);
   let isStarted = false;
@@ -62,11 +62,22 @@ test('thousands of operations that are no longer wanted free the queue at once',
 
 test('the estimated wait is how long the next operation has waited, and zero for an empty queue', (t) => {
   let now = 0;
-  const limit = new ConcurrencyLimit(50, () => now);
+  const limit = new ConcurrencyLimit({ slowMs: 50, maxWeight: 100 }, () => now);
   t.is(limit.waitMs, 0);
   const started = countStartedAtOnce(limit, 100);
   now = 300;
   t.is(limit.waitMs, 300);
   for (let index = started; index < 100; index += 1) limit.finish(1);
   t.is(limit.waitMs, 0);
+});
+
+test('heavy operations wait for each other, and those without a weight do not', (t) => {
+  const limit = new ConcurrencyLimit({ slowMs: 50, maxWeight: 100 }, () => 0);
+  const started: number[] = [];
+  for (const weight of [60, 500, 70, 0, 80]) limit.run(() => started.push(weight) > 0, weight);
+  t.deepEqual(started, [60, 500, 0]);
+  limit.finish(1, 500);
+  t.deepEqual(started, [60, 500, 0, 70]);
+  limit.finish(1, 60);
+  t.deepEqual(started, [60, 500, 0, 70, 80]);
 });

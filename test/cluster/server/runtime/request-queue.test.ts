@@ -31,3 +31,17 @@ test('a reply runs in the context of its request, although all deadlines share o
     );
   t.deepEqual(await Promise.all([1, 2].map((id) => context.run(id, readContextOfReply))), [1, 2]);
 });
+
+test('only so many reads of large values run at once as fit the read budget, and small ones pass them', (t) => {
+  const started: string[] = [];
+  const runtime = {
+    core: { getValueLength: (name: string) => (name === 'large' ? 1e6 : 100), getTransferTicks: () => 0 },
+    canReachReplicas: () => true,
+    request: (operation: { key: string }) => started.push(operation.key),
+  } as unknown as Runtime;
+  const queue = new RequestQueue(() => runtime, 10_000, new ReadBudget(2e6, 1));
+  t.teardown(() => queue.close(0));
+  for (const name of ['large', 'large', 'large', 'small'])
+    queue.submit({ kind: 'read', key: key(name) }, undefined, () => {});
+  t.deepEqual(started, ['large', 'large', 'small']);
+});
