@@ -46,8 +46,11 @@ export type KeyPage =
 export type GetScanResult = (key: Key) => {
   /** Only with `tombstones: 'undecided'`: no quorum has shown the newest version, so a read must settle the key. */
   readonly isDisputed: boolean;
-  /** The coordinator's own record, if it has the newest version and the key is not disputed. */
-  readonly localRecord: StoredRecord | undefined;
+  /**
+   * Set if the coordinator has the newest version and the key is not disputed. Returns a copy of that record, or
+   * undefined if it has changed since.
+   */
+  readonly readLocal: (() => StoredRecord | undefined) | undefined;
 };
 
 /** A key as reported by one replica. */

@@ -14,11 +14,12 @@ export class PackedRecords extends PackedMap<Key, StoredRecord> {
 
   getOutline(key: Key): RecordOutline | undefined {
     const row = this.findRow(key);
-    return row === undefined ? undefined : this.getOutlineAt(row);
+    return row === undefined ? undefined : unpackOutline(this.openValue(row), key);
   }
 
   getOutlineAt(row: Row): RecordOutline {
-    return unpackOutline(this.openValue(row));
+    const key = this.getKeyAt(row);
+    return unpackOutline(this.openValue(row), key);
   }
 }
 
@@ -46,15 +47,15 @@ function packRecord(packer: Packer, { version, value, expires, lineage }: Stored
   if (lineage !== undefined) packLineage(packer, lineage);
 }
 
-function unpackOutline(unpacker: Unpacker): RecordOutline {
+function unpackOutline(unpacker: Unpacker, key: Key): RecordOutline {
   const version = unpackVersion(unpacker);
   const size = unpacker.number();
   const expires = unpacker.flag() ? (unpacker.number() as Tick) : undefined;
-  return { version, valueLength: size === 0 ? null : size - 1, expires };
+  return { key, version, valueLength: size === 0 ? null : size - 1, expires };
 }
 
 function unpackRecord(unpacker: Unpacker, key: Key): StoredRecord {
-  const { version, valueLength, expires } = unpackOutline(unpacker);
+  const { version, valueLength, expires } = unpackOutline(unpacker, key);
   const value = valueLength === null ? null : unpacker.text();
   const record: { -readonly [Name in keyof StoredRecord]: StoredRecord[Name] } = { key, version, value };
   if (expires !== undefined) record.expires = expires;

@@ -78,7 +78,7 @@ export class StoreEffects implements Effects {
 
   replyKeys(request: RequestId, page: KeyPage, getResult?: GetScanResult): void {
     const records =
-      page.kind === 'ok' ? page.keys.flatMap((key) => getResult?.(key).localRecord ?? []) : undefined;
+      page.kind === 'ok' ? page.keys.flatMap((key) => getResult?.(key).readLocal?.() ?? []) : undefined;
     this.#requests.replyKeys(this.#host, request, page, records);
   }
 

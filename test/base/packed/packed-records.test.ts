@@ -77,7 +77,7 @@ test('a table equals a Map, with any texts and numbers', async (t) => {
         else if (dice < 20) t.is(table.delete(record.key) !== undefined, map.delete(record.key));
         else {
           const { version: stored, value, expires } = record;
-          const outline = { version: stored, valueLength: value?.length ?? null, expires };
+          const outline = { key: record.key, version: stored, valueLength: value?.length ?? null, expires };
           deepStrictEqual(table.getOutlineAt(table.set(record.key, record)), outline);
           map.set(record.key, record);
         }

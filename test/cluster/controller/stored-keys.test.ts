@@ -5,6 +5,7 @@ import type { StoredRecord } from '../../../src/base/model/record.ts';
 import type { Tick } from '../../../src/base/model/time.ts';
 import { mergeScans } from '../../../src/cluster/controller/stored-keys.ts';
 import { scanKeys } from '../../../src/store/node/listing/scan-keys.ts';
+import { orderRecords } from '../../store/node/listing/ordered-records.ts';
 
 test('the pages list each key whose newest record is a value once, with the nodes that have that record', (t) => {
   for (let seed = 1; seed <= 100; seed += 1) {
@@ -24,14 +25,9 @@ test('the pages list each key whose newest record is a value once, with the node
     const listed: unknown[] = [];
     let after: Key | undefined;
     do {
-      const scans = stores.map((records) => {
-        const recordsFrom = (start: string) => records.filter(({ key }) => key >= start);
-        return scanKeys(
-          { recordsFrom, recordsDescending: () => [] },
-          { prefix: '', after, limit },
-          0 as Tick,
-        );
-      });
+      const scans = stores.map((records) =>
+        scanKeys(orderRecords(records), { prefix: '', after, limit }, 0 as Tick),
+      );
       const page = mergeScans(new Map(scans.entries()), limit);
       listed.push(...page.keys);
       after = page.next;

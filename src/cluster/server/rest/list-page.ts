@@ -56,18 +56,24 @@ export async function listPage(
     if (result.kind === 'failed' && result.reason === 'not-found') return 'deleted';
     return result.kind === 'ok' ? (encode?.(key, result) ?? NO_VALUE) : 'failed';
   };
+  // A value is copied only when its turn comes. If it has changed while the page waited, the next page lists it again.
+  const toLocalEntry = (key: Key, readLocal: ReturnType<GetScanResult>['readLocal']): Entry => {
+    if (encode === undefined) return NO_VALUE;
+    const record = readLocal?.();
+    return record === undefined ? 'failed' : encode(key, toReadResult(record));
+  };
   const scanned = scan.keys.map((key) => {
-    const { isDisputed, localRecord } = scan.getResult(key);
+    const { isDisputed, readLocal } = scan.getResult(key);
     // A majority has shown the version of a local record, which is all that a read at any level waits for.
-    const needsRead = (isDisputed && !listing.asksAll) || (encode !== undefined && localRecord === undefined);
-    return { key, needsRead, localRecord };
+    const needsRead = (isDisputed && !listing.asksAll) || (encode !== undefined && readLocal === undefined);
+    return { key, needsRead, readLocal };
   });
   const keysToRead = scanned.filter(({ needsRead }) => needsRead).map(({ key }) => key);
   const reader = new BatchReader(queue, session, keysToRead, { level, toEntry, skipsCache: true });
 
   const entries = new Map<Key, Buffer>();
   let [bytes, lastBytes] = [0, 0];
-  for (const [index, { key, needsRead, localRecord }] of scanned.entries()) {
+  for (const [index, { key, needsRead, readLocal }] of scanned.entries()) {
     const shortPage = index === 0 ? undefined : { entries, next: scan.keys[index - 1] };
     if (reader.isUnread(key)) {
       const isFull =
@@ -76,7 +82,7 @@ export async function listPage(
       if (shortPage) session.endsAt = deadline;
       await reader.readUpTo(key);
     }
-    const entry = needsRead ? reader.take(key) : (encode?.(key, toReadResult(localRecord)) ?? NO_VALUE);
+    const entry = needsRead ? reader.take(key) : toLocalEntry(key, readLocal);
     if (entry === 'deleted') continue;
     if (entry === 'failed') {
       // The next page tries the key again. Only a page with values can mark its first key as failed, and go on.

@@ -49,8 +49,8 @@ export class KeyCensus {
     if (ring !== this.#ring) this.#reset(ring);
     const { records } = this.#state;
     this.#nextRow = records.visitRows(this.#nextRow, maxKeys, (row) => {
-      const { version, valueLength } = records.getOutlineAt(row);
-      if (valueLength !== null) this.#count(records.getKeyAt(row), version, 1);
+      const { key, version, valueLength } = records.getOutlineAt(row);
+      if (valueLength !== null) this.#count(key, version, 1);
     });
     return this.#nextRow === Infinity;
   }

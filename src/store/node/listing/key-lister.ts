@@ -1,6 +1,7 @@
 import type { Key, NodeId, RequestId } from '../../../base/model/ids.ts';
 import type { RangeListing } from '../../../base/model/listing.ts';
 import { UNAVAILABLE } from '../../../base/model/operation.ts';
+import type { StoredRecord } from '../../../base/model/record.ts';
 import { type Ticks, ticks } from '../../../base/model/time.ts';
 import { compareVersion, type Version } from '../../../base/model/version.ts';
 import { createTimerId } from '../core/timer.ts';
@@ -189,9 +190,13 @@ export class KeyLister {
   #reply(request: RequestId, { versionByKey }: OpenPage, next: Key | undefined, effects: Effects): void {
     this.#close(request, effects);
     effects.replyKeys(request, { kind: 'ok', keys: [...versionByKey.keys()], next }, (key) => {
-      const [version, record] = [versionByKey.get(key), this.#store.getDurable(key)];
-      const isNewest = version && record && compareVersion(record.version, version) === 0;
-      return { isDisputed: version === undefined, localRecord: isNewest ? record : undefined };
+      const version = versionByKey.get(key);
+      const isLocal = (): boolean => {
+        const local = this.#store.getOutline(key);
+        return version !== undefined && local !== undefined && compareVersion(local.version, version) === 0;
+      };
+      const readLocal = (): StoredRecord | undefined => (isLocal() ? this.#store.getDurable(key) : undefined);
+      return { isDisputed: version === undefined, readLocal: isLocal() ? readLocal : undefined };
     });
   }
 }

@@ -1,6 +1,6 @@
 import type { Key } from '../../../base/model/ids.ts';
 import type { ListedKey, RangeListing } from '../../../base/model/listing.ts';
-import { recordAt, type StoredRecord } from '../../../base/model/record.ts';
+import { getExpiredVersion, isExpired, type RecordOutline } from '../../../base/model/record.ts';
 import { isUnderPrefix } from '../../../base/model/reserved-keys.ts';
 import type { Tick } from '../../../base/model/time.ts';
 import type { ScanReply, ScanRequest } from './listing-message.ts';
@@ -14,9 +14,9 @@ export interface ScannedKeys {
 /** A source of records sorted by key in code-unit order. Implemented by `RecordStore`. */
 export interface OrderedRecords {
   /** Yields the records whose keys are at or after `start`. */
-  recordsFrom(start: string): Iterable<StoredRecord>;
+  recordsFrom(start: string): Iterable<RecordOutline>;
   /** Yields the records whose keys are below some bound, in descending order. */
-  recordsDescending(isBelow: (key: string) => boolean): Iterable<StoredRecord>;
+  recordsDescending(isBelow: (key: string) => boolean): Iterable<RecordOutline>;
 }
 
 /** A reply ends after this many deleted keys, which bounds its size and the time to build it. */
@@ -51,20 +51,22 @@ export function scanKeys(store: OrderedRecords, listing: RangeListing, now: Tick
   let liveCount = 0;
   let characters = 0;
   for (const record of findRecords(store, listing)) {
-    const { key, version, value } = recordAt(record, now);
+    const { key } = record;
     if (key === after) continue;
     if (!isUnderPrefix(key, prefix) || key < start || (end !== undefined && key >= end)) break;
     if (liveCount === limit || keys.length - liveCount === MAX_DELETED_KEYS) return { keys, done: false };
     if (characters >= MAX_KEY_CHARACTERS) return { keys, done: false };
     characters += key.length;
-    keys.push({ key, version, live: value !== null });
-    if (value !== null) liveCount += 1;
+    const hasExpired = isExpired(record, now);
+    const live = record.valueLength !== null && !hasExpired;
+    keys.push({ key, version: hasExpired ? getExpiredVersion(record) : record.version, live });
+    if (live) liveCount += 1;
   }
   return { keys, done: true };
 }
 
 /** Yields records in the order of the listing, from its first key or its cursor on. */
-function findRecords(store: OrderedRecords, { prefix, after, range }: RangeListing): Iterable<StoredRecord> {
+function findRecords(store: OrderedRecords, { prefix, after, range }: RangeListing): Iterable<RecordOutline> {
   if (range?.isReversed !== true)
     return store.recordsFrom([prefix, after ?? '', range?.start ?? ''].reduce((a, b) => (a < b ? b : a)));
   const upperBounds = [after, range.end].filter((bound) => bound !== undefined);

@@ -1,6 +1,6 @@
 import { compareText } from '../../../base/lib/order.ts';
 import type { Key } from '../../../base/model/ids.ts';
-import type { StoredRecord } from '../../../base/model/record.ts';
+import type { RecordOutline } from '../../../base/model/record.ts';
 import type { PackedMap } from '../../../base/packed/packed-map.ts';
 import type { RecordStore } from '../replication/record-store.ts';
 import type { OrderedRecords } from './scan-keys.ts';
@@ -12,9 +12,9 @@ export function skipTombstones(
   shownKeys: readonly Key[],
 ): OrderedRecords {
   const shown = shownKeys.toSorted(compareText);
-  function* read(keys: Iterable<Key>): Iterable<StoredRecord> {
+  function* read(keys: Iterable<Key>): Iterable<RecordOutline> {
     for (const key of keys) {
-      const record = store.getDurable(key);
+      const record = store.getOutline(key);
       if (record !== undefined) yield record;
     }
   }
@@ -35,10 +35,10 @@ export function skipTombstones(
 
 /** Yields each key of two sequences once. Both ascend with a `direction` of 1, and descend with −1. */
 function* merge(
-  first: Iterable<StoredRecord>,
-  second: Iterable<StoredRecord>,
+  first: Iterable<RecordOutline>,
+  second: Iterable<RecordOutline>,
   direction: 1 | -1,
-): Iterable<StoredRecord> {
+): Iterable<RecordOutline> {
   const others = second[Symbol.iterator]();
   let other = others.next();
   for (const record of first) {

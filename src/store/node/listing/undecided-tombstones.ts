@@ -11,6 +11,7 @@ import type { Key, NodeId } from '../../../base/model/ids.ts';
 import type { StoredRecord } from '../../../base/model/record.ts';
 import { type Tick, ticks } from '../../../base/model/time.ts';
 import { compareVersion, type KeyVersion } from '../../../base/model/version.ts';
+import type { Row } from '../../../base/packed/column.ts';
 import { PackedMap } from '../../../base/packed/packed-map.ts';
 import type { KeyQuorum } from '../core/ring/key-quorum.ts';
 import type { Effects } from '../effect.ts';
@@ -52,7 +53,7 @@ export class UndecidedTombstones {
   /** When each node was asked that has not replied yet. It gets one batch at a time, so that a slow node is not flooded. */
   readonly #askedAt = new Map<NodeId, Tick>();
   /** The records that are still to be swept. Nothing is swept before there is a reason to. */
-  #sweep: Iterator<StoredRecord, undefined> | 'not-begun' | 'ended' = 'not-begun';
+  #sweep: Iterator<Row, undefined> | 'not-begun' | 'ended' = 'not-begun';
   /** Where the next batch begins, so that tombstones that stay undecided hold up no others. */
   #nextKey = '';
   /** The multiple of the interval for which the timer is set; undefined if it is not set. */
@@ -98,7 +99,7 @@ export class UndecidedTombstones {
   /** Both kinds of message say that the sender holds these tombstones. */
   receive(from: NodeId, { kind, tombstones }: ConfirmMessage, effects: Effects): void {
     const isHeld = ({ key, version }: KeyVersion): boolean => {
-      const record = this.#parts.store.getDurable(key);
+      const record = this.#parts.store.getOutline(key);
       return record !== undefined && compareVersion(record.version, version) === 0;
     };
     const held = tombstones.filter((one) => (kind === 'confirm' || this.#keys.has(one.key)) && isHeld(one));
@@ -127,15 +128,17 @@ export class UndecidedTombstones {
 
   #continueSweep(): void {
     if (this.#sweep === 'ended') return;
-    if (this.#sweep === 'not-begun') this.#sweep = this.#parts.store.log.state.records.values();
+    const { records } = this.#parts.store.log.state;
+    if (this.#sweep === 'not-begun') this.#sweep = records.rows();
     for (let count = 0; count < SWEPT_RECORDS_PER_STEP && this.#keys.size < BATCH_KEYS; count += 1) {
-      const record = this.#sweep.next().value;
+      const row = this.#sweep.next().value;
       this.#hasChanged = true;
-      if (record === undefined) {
+      if (row === undefined) {
         this.#sweep = 'ended';
         return;
       }
-      if (record.value === null) this.#keys.set(record.key, true);
+      const { key, valueLength } = records.getOutlineAt(row);
+      if (valueLength === null) this.#keys.set(key, true);
     }
   }
 
@@ -146,7 +149,7 @@ export class UndecidedTombstones {
     const canAsk = (node: NodeId): boolean => node !== id && view.isUp(node) && !this.#askedAt.has(node);
     const batches = new Map<NodeId, KeyVersion[]>();
     for (const key of this.#takeBatch()) {
-      const version = store.getDurable(key)?.version;
+      const version = store.getOutline(key)?.version;
       const quorum = view.getQuorum(key, 'larger');
       if (version === undefined || this.#removeIfDecided(key, quorum)) continue;
       for (const replica of quorum.replicas)

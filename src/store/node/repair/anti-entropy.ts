@@ -308,17 +308,19 @@ export class AntiEntropy {
     let hadDeletedValue = false;
     for (const { key, version } of this.#trees.entries(slice, peer)) {
       const peerEntry = peerEntries.get(key);
+      if (peerEntry !== undefined && compareVersion(version, peerEntry.version) >= 0) peerEntries.delete(key);
       const isPurgedByPeer =
         peerEntry === undefined && isAtOrBelowFloor(version, floor) && this.#purgeFloors.appliesTo(key, peer);
       if (isPurgedByPeer) hadDeletedValue = this.#dropDeletedValue(key, effects) || hadDeletedValue;
       else if (peerEntry === undefined || compareVersion(version, peerEntry.version) > 0)
         keysToOffer.push(key);
     }
-    const entriesToRequest = entries.filter((entry) => {
-      const record = this.#store.getNewest(entry.key);
+    // These are newer there, or missing here.
+    const entriesToRequest = [...peerEntries.values()].filter((entry) => {
+      const version = this.#store.getNewestVersion(entry.key);
       // A missing record is not requested if this node has purged its tombstone.
-      if (record === undefined) return this.#purgeFloors.findBlockingFloor(entry) === undefined;
-      return compareVersion(record.version, entry.version) < 0;
+      if (version === undefined) return this.#purgeFloors.findBlockingFloor(entry) === undefined;
+      return compareVersion(version, entry.version) < 0;
     });
     // What does not fit into the window is found again by the next comparison, of either node.
     if (this.#stabilizer.hasRoom(peer)) this.#stabilizer.offer(peer, keysToOffer, now, effects);

@@ -82,9 +82,7 @@ export class Expiry {
 
   /** Yields the durable values that have expired by `date`, but have no tombstone yet. */
   *listExpired(date: Tick): Iterable<KeyVersion> {
-    const { records } = this.#store.log.state;
-    for (const row of this.#findExpired(date))
-      yield { key: records.getKeyAt(row), version: records.getOutlineAt(row).version };
+    for (const row of this.#findExpired(date)) yield this.#store.log.state.records.getOutlineAt(row);
   }
 
   *#findExpired(date: Tick): Generator<Row, undefined> {

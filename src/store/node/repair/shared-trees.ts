@@ -6,7 +6,7 @@ import type { KeyVersion, Version } from '../../../base/model/version.ts';
 import type { ReplicaPlacement } from '../core/ring/ring.ts';
 import type { RecordStore } from '../replication/record-store.ts';
 import type { RingView } from '../ring/ring-view.ts';
-import { computeChange, HashTree, type ReadonlyHashTree, SLICES, sliceOfKey } from './hash-tree.ts';
+import { computeChange, HashTree, type ReadonlyHashTree } from './hash-tree.ts';
 import type { SliceIndex } from './slice-index.ts';
 
 /** Pending changes are flushed to the trees at this count, even if no comparison needs them yet. */
@@ -25,7 +25,7 @@ interface VersionChange {
  * Maintains the hash trees for `AntiEntropy`: one per peer, over the durable records that both nodes own.
  * A peer that shares no record has none.
  * Updates are applied lazily, so a frequently written key is hashed once per comparison. The trees are
- * rebuilt after a ring change, a few slices in each call to `build`.
+ * rebuilt after a ring change, a few rows in each call to `build`.
  */
 export class SharedTrees {
   readonly #self: NodeId;
@@ -37,8 +37,8 @@ export class SharedTrees {
   readonly #pendingChanges = new Map<Key, VersionChange>();
   /** The ring for which the trees were built. */
   #ring: ReplicaPlacement | undefined;
-  /** The slices below this number are in the trees. */
-  #builtSliceCount = 0;
+  /** The rows below this one are in the trees. Infinity once all are. */
+  #nextRow = 0;
 
   constructor(self: NodeId, view: RingView, store: RecordStore) {
     this.#self = self;
@@ -46,7 +46,9 @@ export class SharedTrees {
     this.#store = store;
     this.#slices = store.log.state.getSlices();
     store.addListener(
-      (key, before, after) => this.#onRecordChanged(key, before, after),
+      (key, before, after, row) => {
+        if (row < this.#nextRow) this.#onRecordChanged(key, before, after);
+      },
       () => {
         this.#ring = undefined;
       },
@@ -57,7 +59,6 @@ export class SharedTrees {
   #onRecordChanged(key: Key, before: StoredRecord | undefined, after: StoredRecord | undefined): void {
     // The trees are outdated and will be rebuilt from the store, so there is no need to track the change.
     if (this.#ring !== this.#view.ring) return;
-    if (this.#builtSliceCount < SLICES && sliceOfKey(key) >= this.#builtSliceCount) return;
     const pendingChange = this.#pendingChanges.get(key);
     if (pendingChange === undefined)
       this.#pendingChanges.set(key, { before: before?.version, after: after?.version });
@@ -65,20 +66,21 @@ export class SharedTrees {
     if (this.#pendingChanges.size >= MAX_PENDING_CHANGES) this.#applyPendingChanges();
   }
 
-  /** Adds slices of about `maxKeys` keys to the trees of the current ring. Returns whether they are complete. */
+  /** Adds up to `maxKeys` keys to the trees of the current ring. Returns whether they are complete. */
   build(maxKeys: number): boolean {
     if (this.#ring !== this.#view.ring) {
       this.#ring = this.#view.ring;
-      this.#builtSliceCount = 0;
+      this.#nextRow = 0;
       this.#trees.clear();
       this.#pendingChanges.clear();
     }
-    for (let keyCount = 0; this.#builtSliceCount < SLICES && keyCount < maxKeys; this.#builtSliceCount += 1) {
-      const entries = this.#store.listSlice(this.#builtSliceCount);
-      for (const { key, version } of entries) this.#applyChange(key, { before: undefined, after: version });
-      keyCount += entries.length;
-    }
-    return this.#builtSliceCount === SLICES;
+    const { records } = this.#store.log.state;
+    // A record that is being dropped counts too, since the listener will hear of its removal.
+    this.#nextRow = records.visitRows(this.#nextRow, maxKeys, (row) => {
+      const { key, version } = records.getOutlineAt(row);
+      this.#applyChange(key, { before: undefined, after: version });
+    });
+    return this.#nextRow === Infinity;
   }
 
   /** Returns the up-to-date tree over the keys shared with `peer`. `build` must have returned true. */
@@ -103,7 +105,7 @@ export class SharedTrees {
   }
 
   #getCurrentTrees(): ReadonlyMap<NodeId, HashTree> {
-    assert(this.#ring === this.#view.ring && this.#builtSliceCount === SLICES, 'the hash trees are built');
+    assert(this.#ring === this.#view.ring && this.#nextRow === Infinity, 'the hash trees are built');
     this.#applyPendingChanges();
     return this.#trees;
   }

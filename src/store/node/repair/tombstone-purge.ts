@@ -71,9 +71,9 @@ export class TombstonePurge {
     this.#ages = state.tombstoneAges;
     const isLockTombstone = (record: StoredRecord): boolean =>
       record.value === null && state.isLock(record.key);
-    for (const { key, value } of store.recordsFrom(state.cellPrefix + LOCK_CELLS)) {
+    for (const { key, valueLength } of store.recordsFrom(state.cellPrefix + LOCK_CELLS)) {
       if (!state.isLock(key)) break;
-      if (value === null) this.#newLocks.add(key);
+      if (valueLength === null) this.#newLocks.add(key);
     }
     store.addListener(
       (key, before, after) => {

@@ -8,13 +8,14 @@ const listing = { prefix: '', after: undefined, limit: 10 };
 const encode: PageRequest['encode'] = (_, result) =>
   Buffer.from(`=${result.kind === 'ok' ? result.value : 'failed'}`);
 
-/** The scan finds these keys, and disputes all but `agreed`. */
+/** The scan finds these keys, and disputes all but `agreed` and `changed`. */
 async function list(names: string[], request: Partial<PageRequest> = {}) {
   const { queue, runtime, batches } = createQueue();
   runtime.list = ({ tombstones }, onPage) => {
     onPage({ kind: 'ok', keys: names.map(key), next: undefined }, (name) => {
-      const isDisputed = tombstones === 'undecided' && name !== 'agreed';
-      return { isDisputed, localRecord: isDisputed ? undefined : recordAt(1, 'local', name) };
+      const isDisputed = tombstones === 'undecided' && name !== 'agreed' && name !== 'changed';
+      const readLocal = () => (name === 'changed' ? undefined : recordAt(1, 'local', name));
+      return { isDisputed, readLocal: isDisputed ? undefined : readLocal };
     });
     return () => {};
   };
@@ -36,6 +37,10 @@ test('a page settles its disputed keys by reads, with or without values, and omi
   t.like(await list(names), { page: 'agreed,live', read: 'deleted,live' });
   t.like(await list(names, { encode }), { page: 'agreed=local,live=1', read: 'deleted,live' });
   t.like(await list(names, { encode, level: 'linearizable' }), { page: 'agreed=local,live=1' });
+});
+
+test('a page ends before a value that has changed while it waited for another', async (t) => {
+  t.like(await list(['a', 'changed', 'live'], { encode }), { page: 'a=1', next: 'a' });
 });
 
 test('a page at level one settles nothing', async (t) => {

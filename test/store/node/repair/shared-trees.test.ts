@@ -34,3 +34,14 @@ test('only a peer that shares a record has a tree', (t) => {
   log.markDurable(log.durableLength, effects);
   t.deepEqual([...trees.listPeers()], []);
 });
+
+test('a record that is dropped while the trees are built leaves nothing in them', (t) => {
+  const keys = manyKeys(100);
+  const { view, store, log } = startNode(keys);
+  const effects = new RecordedEffects();
+  for (const key of keys) store.drop(key, effects);
+  const trees = new SharedTrees(nodeId(1), view, store);
+  t.true(trees.build(Infinity));
+  log.markDurable(log.durableLength + keys.length - 1, effects);
+  t.deepEqual([...trees.listPeers()], []);
+});

@@ -7,6 +7,7 @@ import { compareVersion } from '../../../../src/base/model/version.ts';
 import { scanKeys } from '../../../../src/store/node/listing/scan-keys.ts';
 import type { Message } from '../../../../src/store/node/message.ts';
 import { DRILL } from '../../../../src/store/node/profiles.ts';
+import { orderRecords } from '../listing/ordered-records.ts';
 import { createIntroducer } from '../lone-node.ts';
 import { type Effect, replies, sends } from '../recorded-effects.ts';
 import { recordAt } from './records.ts';
@@ -99,9 +100,7 @@ test('an update of an expired value fails when a quorum holds the tombstone', (t
 test('a listing omits values that have expired by the clock of the replica', (t) => {
   const listing = { prefix: '', after: undefined, limit: 10 };
   const isListed = (now: number) =>
-    scanKeys({ recordsDescending: () => [], recordsFrom: () => [ENDING] }, listing, tick(now)).keys.map(
-      ({ live }) => live,
-    );
+    scanKeys(orderRecords([ENDING]), listing, tick(now)).keys.map(({ live }) => live);
   t.deepEqual(isListed(499), [true]);
   t.deepEqual(isListed(500), [false]);
 });
