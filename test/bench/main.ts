@@ -26,6 +26,7 @@ import { benchPage } from './page.ts';
 import { benchQueue } from './queue.ts';
 import { benchRace } from './race.ts';
 import { benchHiddenBugs, benchRaftFindings } from './raft-findings.ts';
+import { benchReleased } from './released.ts';
 import { benchRing } from './ring.ts';
 import { benchRingChanges } from './ring-changes.ts';
 import { benchServices, benchServicesMemory } from './services.ts';
@@ -47,6 +48,7 @@ const BENCHMARKS: Readonly<
   kernel: benchKernel,
   large: benchLarge,
   'many-nodes': benchManyNodes,
+  released: benchReleased,
   check: checks,
   'anti-entropy': benchAntiEntropy,
   ring: benchRing,

@@ -1,15 +1,9 @@
-import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { assert } from '../../src/base/lib/assert.ts';
-import { buildReleased, RELEASED_VERSION } from '../cli/build-released.ts';
+import { RELEASED_VERSION } from '../cli/build-released.ts';
 import { measureIdleTraffic, SERVER_TASKS } from '../store/node/observe-scenario.ts';
-import { repositoryRoot } from '../tidy/repository.ts';
 import { type Figure, median } from './measure.ts';
+import { listBuilds, measureCpuSeconds } from './released.ts';
 
 const ROUNDS = 3;
-const PRINT_USAGE = `process.on('exit', () => console.error(JSON.stringify(process.cpuUsage())))`;
 
 /** A default scenario with hundreds of nodes beside the last release, and what an idle node sends. */
 export function benchManyNodes(): readonly Figure[] {
@@ -21,11 +15,11 @@ export function benchManyNodes(): readonly Figure[] {
 }
 
 function compareTimes(): readonly Figure[] {
-  const [program, releasedProgram] = [join(repositoryRoot, 'dist/application.cjs'), buildReleased()];
+  const [program, releasedProgram] = listBuilds();
   const rounds = Array.from({ length: ROUNDS }, () => ({
-    released: measureCpuSeconds(releasedProgram, 200),
-    ours: measureCpuSeconds(program, 200),
-    larger: measureCpuSeconds(program, 500),
+    released: timeScenario(releasedProgram, 200),
+    ours: timeScenario(program, 200),
+    larger: timeScenario(program, 500),
   }));
   const of = (select: (round: (typeof rounds)[number]) => number): number => median(rounds.map(select));
   return [
@@ -46,27 +40,14 @@ function compareTimes(): readonly Figure[] {
   ];
 }
 
-function measureCpuSeconds(program: string, nodes: number): number {
-  const cwd = mkdtempSync(join(tmpdir(), 'orrery-bench-'));
-  try {
-    writeFileSync(
-      join(cwd, 'many.yaml'),
-      `title: One of many nodes crashes
+function timeScenario(program: string, nodes: number): number {
+  const scenario = `title: One of many nodes crashes
 cluster: { nodes: ${nodes} }
 workload: { clients: 5, keys: 100 }
 faults: [{ at: 500, crash: n2 }]
 end: 2000
-`,
-    );
-    writeFileSync(join(cwd, 'usage.cjs'), PRINT_USAGE);
-    const words = ['--require', './usage.cjs', program, 'many.yaml', '--quiet'];
-    const { status, stderr } = spawnSync(process.execPath, words, { cwd, encoding: 'utf8' });
-    assert(status === 0, 'the scenario has failed:', stderr);
-    const { user, system }: NodeJS.CpuUsage = JSON.parse(stderr);
-    return (user + system) / 1_000_000;
-  } finally {
-    rmSync(cwd, { recursive: true, force: true });
-  }
+`;
+  return measureCpuSeconds(program, ['many.yaml', '--quiet'], { 'many.yaml': scenario });
 }
 
 function compareIdleTraffic(tasks: string, settings: string): readonly Figure[] {
