@@ -12,7 +12,7 @@ export const DURABILITY_MUTANTS: readonly Mutant[] = [
   {
     name: 'log-not-read',
     file: 'src/store/node/durability/write-ahead-log.ts',
-    find: 'if (replayed === undefined) for (const entry of recovered.entries) this.state.apply(entry);',
+    find: 'for (const entry of entries) state.apply(entry);',
     replace: '',
     breaks: 'a node restarts with an empty store',
   },

@@ -3,8 +3,6 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Tick } from '../../base/model/time.ts';
 import { type BootPlan, DEFAULT_REPLICAS } from '../../store/node/cluster/cluster-entry.ts';
 import { DEFAULT_SEAT } from '../../store/node/core/membership/seat.ts';
-import type { RecoveredLog } from '../../store/node/log-entry.ts';
-import type { NodeOptions } from '../../store/node/node-options.ts';
 import type { Note } from '../../store/node/note.ts';
 import { overrideSettings } from '../../store/node/profiles.ts';
 import type { Configuration } from './configuration.ts';
@@ -13,6 +11,7 @@ import type { FlightHeader } from './flight/flight-file.ts';
 import { type FlightRecorder, startFlightRecorder } from './flight/flight-recorder.ts';
 import { createNodeOptions } from './flight/replay-flight.ts';
 import type { Log } from './log.ts';
+import type { LogReplay } from './replay-log.ts';
 import { nowMicros, readSystemOffset } from './runtime/clock.ts';
 import { Runtime, type RuntimeEnvironment } from './runtime/runtime.ts';
 import { createCoreSettings } from './settings.ts';
@@ -36,10 +35,12 @@ export interface IncarnationOptions {
 }
 
 /** The inputs to one boot of a node. */
-interface BootParameters extends BootPlan, Pick<NodeOptions, 'replayed'> {
+interface BootParameters extends BootPlan {
   /** A random number that lets peers tell this process from one that runs on a copy of its data folder. */
   readonly processNonce: number;
-  readonly recovered: RecoveredLog;
+  readonly replay: LogReplay;
+  /** The index of the next log entry. */
+  readonly nextIndex: number;
 }
 
 /**
@@ -56,7 +57,7 @@ export class Incarnation {
   /** @throws ServeError if the flight record cannot be written */
   constructor(options: IncarnationOptions, boot: BootParameters, environment: RuntimeEnvironment) {
     const { configuration, log, faultInjection, onLeft } = options;
-    const { recovered } = boot;
+    const { replay } = boot;
     const header = createHeader(options, boot, environment.clock.now());
     const getTimeMicros = faultInjection === undefined ? nowMicros : () => faultInjection.nowMicros();
     const handleNote = (note: Note): void => {
@@ -69,9 +70,9 @@ export class Incarnation {
       // If it exited, a supervisor would restart it, and without a data folder it would join as a new node.
       log.info({}, 'the node has left the ring permanently, and can be stopped');
     };
-    this.#flightRecorder = startFlightRecorder(configuration, header, recovered.entries, log, getTimeMicros);
+    this.#flightRecorder = startFlightRecorder(configuration, header, replay.encoded, log, getTimeMicros);
     this.runtime = new Runtime(
-      { ...createNodeOptions(header, recovered), replayed: boot.replayed },
+      createNodeOptions(header, replay),
       { ...environment, note: handleNote, flightRecorder: this.#flightRecorder },
       { bootedAt: header.bootTick, requestIdBase: faultInjection?.requestIdBase ?? 0 },
     );
@@ -117,6 +118,6 @@ function createHeader(
     ),
     seed: randomInt(MAX_RANDOM),
     bootTick: now,
-    nextIndex: boot.recovered.nextIndex,
+    nextIndex: boot.nextIndex,
   };
 }

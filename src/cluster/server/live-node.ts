@@ -4,8 +4,8 @@ import type { StoredRecord } from '../../base/model/record.ts';
 import { isReserved } from '../../base/model/reserved-keys.ts';
 import type { Tick } from '../../base/model/time.ts';
 import type { BootPlan } from '../../store/node/cluster/cluster-entry.ts';
-import { IndexedState } from '../../store/node/durability/indexed-state.ts';
-import type { LogEntry, RecoveredLog } from '../../store/node/log-entry.ts';
+import type { IndexedState } from '../../store/node/durability/indexed-state.ts';
+import type { LogEntry } from '../../store/node/log-entry.ts';
 import type { Node } from '../../store/node/node.ts';
 import type { Note } from '../../store/node/note.ts';
 import type { Epoch } from '../../store/node/ownership/epoch.ts';
@@ -24,6 +24,7 @@ import { Incarnation, type IncarnationOptions, MAX_RANDOM } from './incarnation.
 import { MemberHealth } from './member-health.ts';
 import { handleClaimNote, logNote } from './notes.ts';
 import { checkServing, findUnreadyReason } from './readiness.ts';
+import { LogReplay } from './replay-log.ts';
 import { Problem } from './rest/problem.ts';
 import { RingMembership } from './ring-membership.ts';
 import { type Clock, createClock } from './runtime/clock.ts';
@@ -47,7 +48,6 @@ const DRAIN_TIMEOUT_MS = 2_000;
 export interface LiveNodeOptions extends ClusterJoinerOptions, IncarnationOptions {
   readonly folder: DataFolder;
   readonly recovery: Recovery;
-  readonly replayed: IndexedState;
   /** Undefined if TLS is off. */
   readonly tls: TlsFiles | undefined;
   readonly tokens: Tokens;
@@ -95,19 +95,15 @@ export class LiveNode {
   #incarnation: Incarnation | undefined;
   /** The runtime while it accepts client requests and joining nodes; otherwise undefined. */
   #servingRuntime: Runtime | undefined;
-  /** The log to replay at boot. Its entries are released afterward. */
-  #recoveredLog: { -readonly [Name in keyof RecoveredLog]: RecoveredLog[Name] };
-  /** The content of the log, which the core keeps up to date after its boot. */
-  #replayed: IndexedState;
+  /** The content of the log. The core keeps its state up to date after the boot. */
+  #replay: LogReplay;
   #stopOwnerChecks: () => void = () => {};
   #checkTimer: NodeJS.Timeout | undefined;
 
-  constructor(options: LiveNodeOptions) {
-    const { configuration, folder, recovery, address, tracing, faultInjection } = options;
-    // Hold the entries only in `#recoveredLog`, so that they can be garbage collected after boot.
-    this.#options = { ...options, recovery: { ...recovery, entries: [] } };
-    this.#recoveredLog = { ...recovery };
-    this.#replayed = options.replayed;
+  constructor(options: LiveNodeOptions, replay: LogReplay) {
+    const { configuration, folder, address, tracing, faultInjection } = options;
+    this.#options = options;
+    this.#replay = replay;
     this.folder = folder;
     this.#clock = faultInjection?.wrapClock(createClock()) ?? createClock();
     this.address = address;
@@ -241,7 +237,7 @@ export class LiveNode {
   }
 
   getState(): IndexedState {
-    return this.#replayed;
+    return this.#replay.state;
   }
 
   /** For `ClusterJoiner`: starts the core from the recovered log. */
@@ -251,8 +247,8 @@ export class LiveNode {
       {
         processNonce: this.#processNonce,
         ...plan,
-        recovered: this.#recoveredLog,
-        replayed: this.#replayed,
+        replay: this.#replay,
+        nextIndex: this.#groupCommit.nextIndex,
       },
       {
         clock: this.#clock,
@@ -265,8 +261,6 @@ export class LiveNode {
         onFailure: (error) => this.fail(error),
       },
     );
-    // The core holds on to this object, so overwritten values would otherwise stay in memory forever.
-    this.#recoveredLog.entries = [];
     this.#servingRuntime = this.#incarnation.runtime;
     this.#servingRuntime.start();
     this.ringMembership.onBoot();
@@ -281,11 +275,10 @@ export class LiveNode {
   /** For `ClusterJoiner`: discards the runtime and its data, as if the node had never been in a cluster. */
   reset(): void {
     this.stopServing();
-    this.#replayed = new IndexedState();
+    this.#replay = new LogReplay(this.#replay.encoded?.maxBytes);
     this.folder.time = undefined;
     this.#incarnation?.close();
     this.#incarnation = undefined;
-    this.#recoveredLog = { entries: [], nextIndex: this.#groupCommit.nextIndex };
   }
 
   /** Stops the node after a fatal error. From then on it only reports the failure. */
@@ -314,7 +307,7 @@ export class LiveNode {
 
   #append(index: number, entry: LogEntry): void {
     this.#groupCommit.append(index, entry);
-    const records = entry.kind === 'epoch' && entry.anew ? this.#replayed.records.size : 0;
+    const records = entry.kind === 'epoch' && entry.anew ? this.#replay.state.records.size : 0;
     if (records > 0) this.#options.log.warn({ records }, 'the node was removed, and discards its records');
     if (entry.kind === 'put' && isReserved(entry.record.key)) this.onCellStored(entry.record);
   }

@@ -3,7 +3,6 @@ import type { Socket } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { Server as GrpcServer, ServerCredentials, type ServerDuplexStream } from '@grpc/grpc-js';
 import type { NodeId } from '../../base/model/ids.ts';
-import { withoutAbandonedCluster } from '../../store/node/cluster/cluster-facts.ts';
 import { findStuckWarning } from './absent-owners.ts';
 import { getAdvertisedAddress, isLoopback, splitAddress } from './address.ts';
 import { AdvertisedAddressCheck } from './advertised-address.ts';
@@ -14,6 +13,7 @@ import { ClockMonitor } from './clock-monitor.ts';
 import { handleLegacyNodeRoute } from './compat/legacy-node-routes.ts';
 import { type Configuration, checkAccessSettings, checkCapacitySetting } from './configuration.ts';
 import { FaultInjection } from './fault-injection/fault-injection.ts';
+import { getMaxFlightBytes } from './flight/flight-recorder.ts';
 import { admitDialer } from './grpc/admission.ts';
 import { CHANNEL_OPTIONS } from './grpc/dialer.ts';
 import { type Frame, loadTalkMethod } from './grpc/frame.ts';
@@ -31,7 +31,7 @@ import { Metrics } from './metrics.ts';
 import { importOptional } from './optional-package.ts';
 import { type ConnectionHandlers, Port } from './port.ts';
 import type { Warnings } from './readiness.ts';
-import { replayLog } from './replay-log.ts';
+import { LogReplay } from './replay-log.ts';
 import { AccessControl } from './rest/access-control.ts';
 import { createHttpServer } from './rest/http-server.ts';
 import { KvRoutes } from './rest/kv.ts';
@@ -90,27 +90,18 @@ export async function openServer(configuration: Configuration, log: Log): Promis
   // Set as soon as the node exists, because from then on it owns the folder.
   let nodeToClose: LiveNode | undefined;
   try {
-    const stored = await folder.recover();
-    const recovery = { ...stored, entries: withoutAbandonedCluster(stored.entries, folder.facts) };
-    const replayed = await replayLog(recovery);
-    checkCapacitySetting(configuration, replayed);
+    const wholeLog = new LogReplay(getMaxFlightBytes(configuration));
+    const recovery = await folder.recover(wholeLog);
+    const replay = wholeLog.finish(folder.facts);
+    checkCapacitySetting(configuration, replay.state);
     const boundPort = await port.listen(host, requestedPort);
     const address = configuration.advertise ?? getAdvertisedAddress(host, boundPort, networkInterfaces());
     tls?.checkHost(splitAddress(address).host);
 
     const { promise: failure, resolve: onFailure } = Promise.withResolvers<Error>();
     const { promise: departure, resolve: onLeft } = Promise.withResolvers<void>();
-    const node = new LiveNode({
-      ...services,
-      folder,
-      recovery,
-      replayed,
-      address,
-      faultInjection,
-      maxMemoryBytes,
-      onFailure,
-      onLeft,
-    });
+    const options = { ...services, folder, recovery, address, faultInjection, maxMemoryBytes };
+    const node = new LiveNode({ ...options, onFailure, onLeft }, replay);
     nodeToClose = node;
     const memoryLimit = new MemoryLimit(node, maxMemoryBytes, log);
     routePeers(servers, node, services);

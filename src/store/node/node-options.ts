@@ -3,7 +3,7 @@ import type { NodeId } from '../../base/model/ids.ts';
 import type { TimeAtStart } from './clock/cluster-time.ts';
 import type { Seat } from './core/membership/seat.ts';
 import type { RingCache } from './core/ring/ring-cache.ts';
-import type { IndexedState } from './durability/indexed-state.ts';
+import type { ReplayedLog } from './durability/write-ahead-log.ts';
 import type { RecoveredLog } from './log-entry.ts';
 import type { Owner } from './ownership/epoch.ts';
 import type { Settings } from './settings.ts';
@@ -36,7 +36,7 @@ export interface NodeOptions {
   /** Opens the deterministic random stream `node/<id>/<name>`. */
   readonly openStream: (name: string) => RandomStream;
   /** The write-ahead log read from disk. It has no entries at the first start. */
-  readonly recovered: RecoveredLog;
-  /** The result of applying `recovered`, if the driver has done that in advance so as not to block. */
-  readonly replayed?: IndexedState | undefined;
+  readonly recovered: RecoveredLog | ReplayedLog;
 }
+
+export type OptionsWithEntries = NodeOptions & { readonly recovered: RecoveredLog };

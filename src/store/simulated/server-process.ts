@@ -14,7 +14,7 @@ import { DEFAULT_SEAT } from '../node/core/membership/seat.ts';
 import { createTimerId } from '../node/core/timer.ts';
 import { IndexedState } from '../node/durability/indexed-state.ts';
 import { GatedNode } from '../node/identity/gated-node.ts';
-import type { NodeOptions } from '../node/node-options.ts';
+import type { NodeOptions, OptionsWithEntries } from '../node/node-options.ts';
 import type { StoreEffects } from './store-effects.ts';
 import { StoreNode } from './store-node.ts';
 
@@ -51,13 +51,13 @@ export class ServerProcess extends StoreNode {
   readonly #seeds: readonly string[];
   readonly #startedAt: number;
   readonly #peers = new Map<NodeId, DatedHandshake>();
-  #options: NodeOptions;
+  #options: OptionsWithEntries;
   #state: IndexedState;
   #hasConflict = false;
   #reportedOffset = 0;
 
   constructor(
-    options: NodeOptions,
+    options: OptionsWithEntries,
     effects: StoreEffects,
     host: Host,
     world: World<StoreNode>,
@@ -161,14 +161,14 @@ export class ServerProcess extends StoreNode {
   }
 
   #boot({ expectedOwners, ...plan }: BootPlan): void {
-    const { id, seat = DEFAULT_SEAT, settings } = this.#options;
+    const { id, seat = DEFAULT_SEAT, settings, recovered } = this.#options;
     const now = this.#host.clock.read(this.#world.now);
     const options: NodeOptions = {
       ...this.#options,
       ...plan,
       founders: this.#folder.facts.isFounder ? [{ id, seat }] : [],
       settings: { ...settings, cluster: '', expectedOwners },
-      replayed: this.#state,
+      recovered: { state: this.#state, entryCount: recovered.entries.length, nextIndex: recovered.nextIndex },
       time: { systemOffset: this.#reportedOffset, stored: this.#folder.time },
     };
     this.gatedNode = new GatedNode(options, now);

@@ -18,7 +18,7 @@ import { RingCache } from '../node/core/ring/ring-cache.ts';
 import { GatedNode } from '../node/identity/gated-node.ts';
 import { type LogEntry, lostEntry, type RecoveredLog } from '../node/log-entry.ts';
 import type { MemoryState } from '../node/memory-policy.ts';
-import type { NodeOptions } from '../node/node-options.ts';
+import type { NodeOptions, OptionsWithEntries } from '../node/node-options.ts';
 import type { Owner } from '../node/ownership/epoch.ts';
 import type { RingAction } from '../node/ownership/ring-action.ts';
 import { resolveSettings } from '../node/profiles.ts';
@@ -102,7 +102,7 @@ export class StoreHosting implements Hosting<StoreNode> {
     const claimedId = host.copyOf ?? nodeId;
     const hosts = this.#world.hosts;
     const settings = this.#drawSettings(host);
-    const options: NodeOptions = {
+    const options: OptionsWithEntries = {
       id: claimedId,
       ...this.#getProcessIdentity(host),
       seat: must(this.#seats[hostNumber(claimedId, hosts.length) - 1], 'seat of node', claimedId),
@@ -140,7 +140,7 @@ export class StoreHosting implements Hosting<StoreNode> {
     return { ...settings, leaseTicks, leaseMarginTicks: scaleLeaseMargin(settings, leaseTicks) };
   }
 
-  #createServerProcess(host: StoreHost, options: NodeOptions, machine: Machine): StoreNode {
+  #createServerProcess(host: StoreHost, options: OptionsWithEntries, machine: Machine): StoreNode {
     const effects = new StoreEffects(host, this.#world.effects, this.requests, this.#notedEpochs);
     const node = new ServerProcess(options, effects, host, this.#world, machine);
     node.onRingTimer = (now) => {

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { LogEntry } from '../../../store/node/log-entry.ts';
-import type { Engine, Recovery } from '../storage/engine.ts';
+import type { Engine, Recovery, RecoveryTarget } from '../storage/engine.ts';
 import { StorageError } from '../storage/storage-error.ts';
 
 /** A disk fault, named as in scenarios. `sound` means healthy, and ends the current fault. */
@@ -28,8 +28,8 @@ export class FaultyEngine implements Engine {
     this.#fault = fault;
   }
 
-  recover(): Promise<Recovery> {
-    return this.#engine.recover();
+  recover(target?: RecoveryTarget): Promise<Recovery> {
+    return this.#engine.recover(target);
   }
 
   async write(firstIndex: number, entries: readonly LogEntry[]): Promise<void> {

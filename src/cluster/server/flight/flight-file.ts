@@ -1,5 +1,4 @@
 import { closeSync, openSync, readFileSync, writeSync } from 'node:fs';
-import { list } from '../../../base/codec/compound.ts';
 import type { NodeId } from '../../../base/model/ids.ts';
 import type { Tick } from '../../../base/model/time.ts';
 import { version } from '../../../base/os/home.ts';
@@ -17,6 +16,7 @@ import type { Settings } from '../../../store/node/settings.ts';
 import { CorruptDataError, Reader } from '../codec/reader.ts';
 import { Writer } from '../codec/writer.ts';
 import { ServeError } from '../serve-error.ts';
+import type { EncodedLog } from './encoded-log.ts';
 
 /** Increment this whenever the format changes. */
 const FORMAT_VERSION = 3;
@@ -31,8 +31,6 @@ const ENTRIES_FRAME = 1;
 const MESSAGE_FRAME = 2;
 const JSON_INPUT_FRAME = 3;
 const DIGEST_FRAME = 4;
-
-const entriesField = list(logEntryField);
 
 /** The fields that have the same name in `FlightHeader` and in `StoredHeader`. */
 interface SharedHeaderFields extends Pick<NodeOptions, 'ring' | 'time'> {
@@ -86,7 +84,7 @@ export class FlightWriter {
   #bytesWritten = 0;
 
   /** Creates or overwrites the file, and writes the header and the recovered log. */
-  constructor(path: string, { nonce, bootTick, ...fields }: FlightHeader, recovered: readonly LogEntry[]) {
+  constructor(path: string, { nonce, bootTick, ...fields }: FlightHeader, recovered: EncodedLog) {
     this.#fd = openSync(path, 'w', PRIVATE_FILE_MODE);
     const storedHeader: StoredHeader = {
       format: FORMAT_VERSION,
@@ -98,8 +96,8 @@ export class FlightWriter {
     };
     this.#writeText(HEADER_FRAME, JSON.stringify(storedHeader));
     this.#writer.byte(ENTRIES_FRAME);
-    entriesField.write(this.#writer, recovered);
-    this.#writeFrame();
+    this.#writer.uint(recovered.entryCount);
+    this.#writeFrame(recovered.takeChunks());
   }
 
   get bytesWritten(): number {
@@ -136,11 +134,16 @@ export class FlightWriter {
     this.#writeFrame();
   }
 
-  #writeFrame(): void {
-    const frame = this.#writer.take();
+  /** Writes what `#writer` holds, followed by `rest`, as one frame. */
+  #writeFrame(rest: readonly Buffer[] = []): void {
+    const start = this.#writer.take();
     const length = Buffer.alloc(LENGTH_BYTES);
-    length.writeUInt32LE(frame.length);
-    const encoded = Buffer.concat([length, frame]);
+    length.writeUInt32LE(rest.reduce((sum, chunk) => sum + chunk.length, start.length));
+    this.#write(Buffer.concat([length, start]));
+    for (const chunk of rest) this.#write(chunk);
+  }
+
+  #write(encoded: Buffer): void {
     // A full disk can cause a short write.
     if (writeSync(this.#fd, encoded) < encoded.length)
       // Shaped like a system error, which `FlightRecorder` handles by ending the recording.
@@ -154,7 +157,8 @@ export interface OpenedFlight {
   readonly header: FlightHeader;
   /** Today's node may then act otherwise than the recorded one, so `frames` has no digests. */
   readonly ofOtherRelease: boolean;
-  readonly recovered: readonly LogEntry[];
+  /** The log from which the node booted, parsed lazily. */
+  readonly recovered: Iterable<LogEntry>;
   /** The frames in order, parsed lazily. A truncated last frame, as left by a killed process, is skipped. */
   readonly frames: Iterable<FlightFrame>;
 }
@@ -167,8 +171,12 @@ export function openFlight(path: string): OpenedFlight {
   if (parsed === undefined)
     throw new ServeError(`${path} is not a flight record; 'serve --flight FILE' and torture runs write them`);
   const entriesFrame = frames.next();
-  const recovered = entriesFrame.done === true ? [] : entriesField.read(openFrame(entriesFrame.value));
+  const recovered = entriesFrame.done === true ? [] : parseEntries(openFrame(entriesFrame.value));
   return { ...parsed, recovered, frames: parseFrames(frames, parsed.ofOtherRelease) };
+}
+
+function* parseEntries(reader: Reader): Iterable<LogEntry> {
+  for (let count = reader.readLength(1); count > 0; count -= 1) yield logEntryField.read(reader);
 }
 
 function* parseFrames(frames: Iterable<Buffer>, skipsDigests: boolean): Iterable<FlightFrame> {

@@ -1,9 +1,9 @@
 import type { Input } from '../../../store/node/input.ts';
-import type { LogEntry } from '../../../store/node/log-entry.ts';
 import type { Configuration } from '../configuration.ts';
 import { getErrorMessage } from '../error-details.ts';
 import type { Log } from '../log.ts';
 import { ServeError } from '../serve-error.ts';
+import type { EncodedLog } from './encoded-log.ts';
 import { type FlightHeader, FlightWriter } from './flight-file.ts';
 import { EffectObserver } from './observer.ts';
 import { keepPreviousRecord } from './record-files.ts';
@@ -21,22 +21,32 @@ interface FlightRecorderOptions {
   readonly onFailure: (error: Error) => void;
 }
 
+/** Returns the size limit of the flight record, or undefined if none is written. */
+export function getMaxFlightBytes({ flight, flightMegabytes }: Configuration): number | undefined {
+  return flight === undefined ? undefined : flightMegabytes * BYTES_PER_MEGABYTE;
+}
+
 /**
- * Starts recording to the file named by `--flight`. Returns undefined if there is none.
+ * Starts recording to the file named by `--flight`. Returns undefined if there is none, or if the log alone would fill it.
  * @param recoveredEntries the log that the node has read from its disk
  * @throws ServeError if the file cannot be written
  */
 export function startFlightRecorder(
   { flight: path, flightMegabytes }: Configuration,
   header: FlightHeader,
-  recoveredEntries: readonly LogEntry[],
+  recoveredEntries: EncodedLog | undefined,
   log: Log,
   nowMicros: () => number,
 ): FlightRecorder | undefined {
-  if (path === undefined) return undefined;
+  if (path === undefined || recoveredEntries === undefined) return undefined;
   const onFailure = (error: Error) => log.warn({ why: error.message }, `recording to ${path} has stopped`);
   try {
     keepPreviousRecord(path);
+    if (recoveredEntries.isTooLong) {
+      const why = `the node's log exceeds the ${Math.floor(recoveredEntries.maxBytes / BYTES_PER_MEGABYTE)} MB that a record may begin with: raise --flight-megabytes, which helps up to 2 GB`;
+      log.warn({ why }, `nothing is recorded to ${path}`);
+      return undefined;
+    }
     return new FlightRecorder(path, header, recoveredEntries, {
       maxBytes: flightMegabytes * BYTES_PER_MEGABYTE,
       nowMicros,
@@ -63,7 +73,7 @@ export class FlightRecorder {
   constructor(
     path: string,
     header: FlightHeader,
-    recoveredEntries: readonly LogEntry[],
+    recoveredEntries: EncodedLog,
     options: FlightRecorderOptions,
   ) {
     this.#file = new FlightWriter(path, header, recoveredEntries);

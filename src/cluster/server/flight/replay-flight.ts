@@ -4,9 +4,9 @@ import type { RecorderOptions } from '../../../sim/trace/recorder.ts';
 import type { Effects } from '../../../store/node/effect.ts';
 import { GatedNode } from '../../../store/node/identity/gated-node.ts';
 import type { Input } from '../../../store/node/input.ts';
-import type { RecoveredLog } from '../../../store/node/log-entry.ts';
 import type { Node } from '../../../store/node/node.ts';
 import type { NodeOptions } from '../../../store/node/node-options.ts';
+import { LogReplay } from '../replay-log.ts';
 import { type FlightHeader, openFlight } from './flight-file.ts';
 import { EffectObserver } from './observer.ts';
 
@@ -39,11 +39,11 @@ export interface FlightListeners extends Pick<RecorderOptions, 'onEvent'> {
 }
 
 /** Returns the options of the core node. The live node uses it too, so a replay draws the same numbers. */
-export function createNodeOptions(header: FlightHeader, recovered: RecoveredLog): NodeOptions {
-  const { seed, id, incarnation } = header;
+export function createNodeOptions(header: FlightHeader, { state, entryCount }: LogReplay): NodeOptions {
+  const { seed, id, incarnation, nextIndex } = header;
   return {
     ...header,
-    recovered,
+    recovered: { state, entryCount, nextIndex },
     openStream: (name) => openStream(seed, `node/n${id}/${incarnation}/${name}`),
   };
 }
@@ -57,7 +57,9 @@ export function createNodeOptions(header: FlightHeader, recovered: RecoveredLog)
 export function replayFlight(path: string, listeners: FlightListeners = {}): ReplayedFlight {
   const { header, ofOtherRelease, recovered, frames } = openFlight(path);
   const observer = new EffectObserver(header.id, listeners);
-  const nodeOptions = createNodeOptions(header, { entries: recovered, nextIndex: header.nextIndex });
+  const replay = new LogReplay();
+  for (const entry of recovered) replay.apply(entry);
+  const nodeOptions = createNodeOptions(header, replay);
   // A `GatedNode` starts the core node only once the other nodes have granted this process its node ID.
   const gatedNode = new GatedNode(nodeOptions, header.bootTick);
   const effects = createObservedEffects(observer);

@@ -17,7 +17,7 @@ export async function openEngine(storage: StorageName, folder: string): Promise<
 /** An engine that persists nothing. The node holds its data in memory anyway, and restarts empty. */
 export class MemoryEngine implements Engine {
   async recover(): Promise<Recovery> {
-    return { entries: [], nextIndex: 0, tornCount: 0, corruptCount: 0 };
+    return { nextIndex: 0, tornCount: 0, corruptCount: 0 };
   }
 
   async write(): Promise<void> {}

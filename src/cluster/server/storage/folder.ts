@@ -6,7 +6,13 @@ import type { StoredTime } from '../../../store/node/clock/cluster-time.ts';
 import type { ClusterFacts } from '../../../store/node/cluster/cluster-facts.ts';
 import { getErrorCode } from '../error-details.ts';
 import type { Address } from '../grpc/address-book.ts';
-import { DEFAULT_STORAGE, type Engine, type Recovery, type StorageName } from './engine.ts';
+import {
+  DEFAULT_STORAGE,
+  type Engine,
+  type Recovery,
+  type RecoveryTarget,
+  type StorageName,
+} from './engine.ts';
 import { ENGINES, MemoryEngine } from './engines.ts';
 import { createFolderError, requireFolderKind } from './folder-kind.ts';
 import { type Identity, readIdentity, writeIdentity } from './identity.ts';
@@ -108,8 +114,8 @@ export class DataFolder {
   }
 
   /** Reads the log. A node that has yet to enter a cluster first gets a file for it, so that a later loss shows. */
-  async recover(): Promise<Recovery> {
-    const recovery = await this.engine.recover();
+  async recover(target?: RecoveryTarget): Promise<Recovery> {
+    const recovery = await this.engine.recover(target);
     if (recovery.nextIndex === 0 && !this.isFounder && this.#ring?.ring === undefined)
       await this.engine.write(0, []).catch((error: unknown) => {
         throw toStorageError(error, this.#path ?? 'memory');

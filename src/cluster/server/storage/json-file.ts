@@ -10,7 +10,7 @@ import { DurableState } from '../../../store/node/durability/durable-state.ts';
 import type { LogEntry } from '../../../store/node/log-entry.ts';
 import { shareIfReserved } from '../codec/reserved-key.ts';
 import { getErrorMessage } from '../error-details.ts';
-import type { Engine, Recovery } from './engine.ts';
+import type { Engine, Recovery, RecoveryTarget } from './engine.ts';
 import { replaceFile } from './replace-file.ts';
 import { createCorruptError, createFormatError } from './storage-error.ts';
 
@@ -60,13 +60,16 @@ export class JsonFileEngine implements Engine {
     this.#path = join(folder, 'data.json');
   }
 
-  async recover(): Promise<Recovery> {
+  async recover(target?: RecoveryTarget): Promise<Recovery> {
     if (existsSync(this.#path)) {
       const { nextIndex, entries } = this.#parse(readFileSync(this.#path, 'utf8'));
-      for (const entry of entries) this.#state.apply(entry);
+      for (const entry of entries) {
+        this.#state.apply(entry);
+        target?.apply(entry);
+      }
       this.#nextIndex = nextIndex;
     }
-    return { entries: this.#state.toEntries(), nextIndex: this.#nextIndex, tornCount: 0, corruptCount: 0 };
+    return { nextIndex: this.#nextIndex, tornCount: 0, corruptCount: 0 };
   }
 
   async write(firstIndex: number, entries: readonly LogEntry[]): Promise<void> {
@@ -102,7 +105,7 @@ export class JsonFileEngine implements Engine {
     return `${JSON.stringify(file, undefined, 1)}\n`;
   }
 
-  #parse(text: string): { readonly nextIndex: number; readonly entries: readonly LogEntry[] } {
+  #parse(text: string): { readonly nextIndex: number; readonly entries: Iterable<LogEntry> } {
     const createUnreadableError = (reason: string) =>
       createCorruptError(this.#path, `cannot be read (${reason})`);
     let file: DataFile;
@@ -122,23 +125,29 @@ export class JsonFileEngine implements Engine {
     // As in a snapshot, the records come before the counter. What follows that must stay at the end.
     const counterIndex = rest.findIndex(({ kind }) => kind === 'counter');
     const tail = counterIndex === -1 ? [] : rest.splice(counterIndex);
-    return { nextIndex: file.nextIndex, entries: [...rest, ...puts, ...tail] };
+    return { nextIndex: file.nextIndex, entries: concatenate(rest, puts, tail) };
   }
 }
 
+function* concatenate(...lists: readonly Iterable<LogEntry>[]): Iterable<LogEntry> {
+  for (const list of lists) yield* list;
+}
+
 /** As in a snapshot, each date follows its tombstones, and the other records come last. */
-function listRecordEntries({ keys, deleted = [] }: DataFile): readonly LogEntry[] {
+function* listRecordEntries({ keys, deleted = [] }: DataFile): Iterable<LogEntry> {
   const records = new Map(Object.entries(keys));
-  const take = (keyText: string): readonly LogEntry[] => {
-    const jsonRecord = records.get(keyText);
-    records.delete(keyText);
-    return jsonRecord === undefined ? [] : [{ kind: 'put', record: fromJsonRecord(keyText, jsonRecord) }];
-  };
-  const dated = deleted.flatMap(({ date, keys }) => [
-    ...keys.flatMap(take),
-    disguise({ kind: 'tombstone-date', date }),
-  ]);
-  return [...dated, ...[...records.keys()].flatMap(take)];
+  function* take(keyTexts: Iterable<string>): Iterable<LogEntry> {
+    for (const keyText of keyTexts) {
+      const jsonRecord = records.get(keyText);
+      records.delete(keyText);
+      if (jsonRecord !== undefined) yield { kind: 'put', record: fromJsonRecord(keyText, jsonRecord) };
+    }
+  }
+  for (const { date, keys } of deleted) {
+    yield* take(keys);
+    yield disguise({ kind: 'tombstone-date', date });
+  }
+  yield* take(records.keys());
 }
 
 function toJsonEntry(entry: LogEntry): JsonEntry {

@@ -1,16 +1,18 @@
 import { statfsSync } from 'node:fs';
 import { constants } from 'node:os';
 import { join } from 'node:path';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { crc32 } from 'node:zlib';
 import { type Database, type Key, open, type RangeOptions, type RootDatabase } from 'lmdb';
 import { unlessThrown } from '../../../base/lib/attempt.ts';
 import { PRIVATE_FILE_MODE } from '../../../base/os/make-folder.ts';
 import { logEntryField } from '../../../store/format/log-entry.ts';
+import { DurableState } from '../../../store/node/durability/durable-state.ts';
 import type { LogEntry } from '../../../store/node/log-entry.ts';
 import { CorruptDataError, Reader } from '../codec/reader.ts';
 import { Writer } from '../codec/writer.ts';
 import { getErrorMessage } from '../error-details.ts';
-import type { Engine, Recovery } from './engine.ts';
+import type { Engine, Recovery, RecoveryTarget } from './engine.ts';
 import { checkAndPadLmdbFile } from './lmdb-header.ts';
 import { RecoveredEntries } from './recovered-entries.ts';
 import { createCorruptError, StorageError } from './storage-error.ts';
@@ -25,6 +27,8 @@ const FORMATS = [LOW_TABLE_FORMAT, TWO_TABLE_FORMAT];
 /** Bulk work is split into transactions of this size, so that appends can run in between. */
 const ENTRIES_PER_TRANSACTION = 2_000;
 const BYTES_PER_TRANSACTION = 4 * 1024 * 1024;
+/** Reading is synchronous, so recovery pauses after this many bytes, for the renewal of the folder's lock. */
+const BYTES_PER_TURN = 1024 * 1024;
 const CHECKSUM_BYTES = 4;
 /** An EIO error is treated as a full disk if less than this much space is free. */
 const MIN_FREE_BYTES = 16 * 1024 * 1024;
@@ -89,31 +93,21 @@ export class LmdbEngine implements Engine {
   }
 
   /** Reads the snapshot and the log after it, and deletes what is obsolete. */
-  async recover(): Promise<Recovery> {
+  async recover(target: RecoveryTarget = new DurableState()): Promise<Recovery> {
     await this.#loadMetadata();
     if (this.#metadata.format === LOW_TABLE_FORMAT) await this.#migrateWrappedEntries();
 
     const { upTo, rows: snapshotEntryCount } = this.#metadata;
-    const recovered = new RecoveredEntries();
-    const addEntry = (bytes: Buffer | undefined): void => {
-      const entry = bytes && decode(bytes);
-      if (entry === undefined) recovered.addLost();
-      else recovered.add(entry);
-    };
-    for (let position = 0; position < snapshotEntryCount; position += 1)
-      addEntry(this.#snapshotEntries.get([upTo, position]));
-    let nextIndex = upTo;
-    for (const { key: logIndex, value } of this.#entriesFrom(upTo)) {
-      // A gap in the indexes means that entries were lost.
-      for (; nextIndex < logIndex; nextIndex += 1) recovered.addLost();
-      addEntry(value);
-      nextIndex = logIndex + 1;
-    }
+    const recovered = new RecoveredEntries(target);
+    const snapshotRows = this.#snapshotEntries
+      .getRange({ start: [upTo, 0], end: [upTo, snapshotEntryCount] })
+      .map(({ key: [, position], value }) => ({ key: position, value }));
+    const readCount = await readRows(snapshotRows, 0, recovered);
+    for (let position = readCount; position < snapshotEntryCount; position += 1) recovered.addLost();
+    const nextIndex = await readRows(this.#entriesFrom(upTo), upTo, recovered);
 
     await this.#removeObsolete();
-    // The node cannot tell from compacted entries how long the log is. Best effort: the disk may be full.
-    if (recovered.isLogLong) await this.writeSnapshot(nextIndex, recovered.compacted()).catch(() => {});
-    return { entries: recovered.all(), nextIndex, tornCount: 0, corruptCount: recovered.lostCount };
+    return { nextIndex, tornCount: 0, corruptCount: recovered.lostCount };
   }
 
   async write(firstIndex: number, entries: readonly LogEntry[]): Promise<void> {
@@ -149,7 +143,7 @@ export class LmdbEngine implements Engine {
     this.#metadata = metadata;
   }
 
-  *#entriesFrom(index: number): Iterable<{ readonly key: number; readonly value: Buffer }> {
+  *#entriesFrom(index: number): Iterable<NumberedRow> {
     if (index < LOW_TABLE_KEY_COUNT) yield* this.#lowLog.getRange({ start: index });
     yield* this.#highLog.getRange({ start: index });
   }
@@ -226,6 +220,34 @@ export class LmdbEngine implements Engine {
 }
 
 type Row<RowKey> = readonly [key: RowKey, bytes: Buffer];
+
+interface NumberedRow {
+  readonly key: number;
+  readonly value: Buffer;
+}
+
+/** Recovers rows that are numbered from `firstIndex`. Returns the index after the last one. */
+async function readRows(
+  rows: Iterable<NumberedRow>,
+  firstIndex: number,
+  recovered: RecoveredEntries,
+): Promise<number> {
+  let nextIndex = firstIndex;
+  let bytesInTurn = 0;
+  for (const { key: index, value } of rows) {
+    // A gap in the indexes means that entries were lost.
+    for (; nextIndex < index; nextIndex += 1) recovered.addLost();
+    const entry = decode(value);
+    if (entry === undefined) recovered.addLost();
+    else recovered.add(entry);
+    nextIndex = index + 1;
+    bytesInTurn += value.length;
+    if (bytesInTurn < BYTES_PER_TURN) continue;
+    bytesInTurn = 0;
+    await nextTurn();
+  }
+  return nextIndex;
+}
 
 function* encodeSnapshot(upTo: number, entries: Iterable<LogEntry>): Iterable<Row<[number, number]>> {
   let position = 0;

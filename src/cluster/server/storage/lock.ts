@@ -2,7 +2,7 @@ import { randomBytes, randomInt } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { LogEntry } from '../../../store/node/log-entry.ts';
-import type { Engine, Recovery } from './engine.ts';
+import type { Engine, Recovery, RecoveryTarget } from './engine.ts';
 import { getLockPath, LockFile, readLock } from './lock-file.ts';
 import { type Machine, THIS_MACHINE } from './machine.ts';
 import { hasOtherOwner, openOwnerSocket } from './owner-socket.ts';
@@ -96,8 +96,8 @@ export class LockedEngine implements Engine {
     this.#lock = lock;
   }
 
-  recover(): Promise<Recovery> {
-    return this.#engine.recover();
+  recover(target?: RecoveryTarget): Promise<Recovery> {
+    return this.#engine.recover(target);
   }
 
   /**

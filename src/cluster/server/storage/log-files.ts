@@ -1,11 +1,12 @@
 import { constants, write } from 'node:fs';
-import { type FileHandle, open, readdir, rename, rm } from 'node:fs/promises';
+import { type FileHandle, open, readdir, rename, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { PRIVATE_FILE_MODE } from '../../../base/os/make-folder.ts';
+import { DurableState } from '../../../store/node/durability/durable-state.ts';
 import type { LogEntry } from '../../../store/node/log-entry.ts';
 import { encodeBatch } from './batch.ts';
-import type { Engine, Recovery } from './engine.ts';
+import type { Engine, Recovery, RecoveryTarget } from './engine.ts';
 import { LengthMarker } from './length-marker.ts';
 import { LogReader } from './log-reader.ts';
 import { RecoveredEntries } from './recovered-entries.ts';
@@ -23,8 +24,8 @@ const MAX_FILE_BYTES = 16 * 1024 * 1024;
 /** Limits on a batch of a snapshot, in entries and value characters. Appends can run between batches. */
 const SNAPSHOT_BATCH_ENTRIES = 500;
 const SNAPSHOT_BATCH_CHARACTERS = 1024 * 1024;
-/** Recovery writes a snapshot if there are more log files than this. Every restart adds one. */
-const MAX_FILES = 16;
+/** Recovery writes a snapshot if more log files than this are not full. Every restart adds one. */
+const MAX_SHORT_FILES = 16;
 const REWRITE_BUFFER_BYTES = 1024 * 1024;
 /**
  * On Linux, a write with O_DSYNC returns only once it is on disk. On macOS only F_FULLFSYNC flushes the drive's cache
@@ -73,14 +74,14 @@ export class LogFileEngine implements Engine {
     this.#marker = new LengthMarker(folder);
   }
 
-  async recover(): Promise<Recovery> {
+  async recover(target: RecoveryTarget = new DurableState()): Promise<Recovery> {
     // Delete the leftovers of interrupted snapshots.
     for (const name of await readdir(this.#folder))
       if (/^\d+\.snapshot\d+\.partial$/.test(name)) await rm(join(this.#folder, name));
 
     await this.#renameOldFiles();
 
-    const recovered = new RecoveredEntries();
+    const recovered = new RecoveredEntries(target);
     const snapshotIndex = (await this.#findIndexes('snapshot')).at(-1) ?? 0;
     if (snapshotIndex > 0) await this.#readSnapshot(snapshotIndex, recovered);
     const logIndexes = await this.#findIndexes('log');
@@ -99,15 +100,10 @@ export class LogFileEngine implements Engine {
     await this.#removeObsolete(snapshotIndex);
     this.#endIndex = nextIndex;
     this.#durableIndex = nextIndex;
-    // The node cannot tell from compacted entries how long the log is. Best effort: the disk may be full.
-    if (recovered.isLogLong || logIndexes.length > MAX_FILES)
-      await this.writeSnapshot(nextIndex, recovered.compacted()).catch(() => {});
-    return {
-      entries: recovered.all(),
-      nextIndex,
-      tornCount: isTorn ? 1 : 0,
-      corruptCount: recovered.lostCount,
-    };
+    // The node compacts a long log itself, but does not know its files. Best effort: the disk may be full.
+    if ((await this.#countShortLogs()) > MAX_SHORT_FILES)
+      await this.writeSnapshot(nextIndex, target.toSnapshot()).catch(() => {});
+    return { nextIndex, tornCount: isTorn ? 1 : 0, corruptCount: recovered.lostCount };
   }
 
   async write(firstIndex: number, entries: readonly LogEntry[]): Promise<void> {
@@ -199,6 +195,13 @@ export class LogFileEngine implements Engine {
   async #findIndexes(kind: FileKind): Promise<readonly number[]> {
     const files = (await this.#listFiles()).filter((file) => file.kind === kind);
     return files.map(({ index }) => index).sort((a, b) => a - b);
+  }
+
+  async #countShortLogs(): Promise<number> {
+    const logs = await Promise.all(
+      (await this.#findIndexes('log')).map((index) => stat(this.#path('log', index))),
+    );
+    return logs.filter(({ size }) => size <= MAX_FILE_BYTES).length;
   }
 
   async #readSnapshot(snapshotIndex: number, recovered: RecoveredEntries): Promise<void> {

@@ -107,7 +107,7 @@ async function readNode(folder: string): Promise<DurableState | undefined> {
   const state = new DurableState();
   try {
     const engine = await openEngine(readIdentity(folder)?.storage ?? DEFAULT_STORAGE, folder);
-    for (const entry of (await engine.recover()).entries) state.apply(entry);
+    await engine.recover(state);
     await engine.close();
   } catch (error) {
     throw toStorageError(error, folder);

@@ -21,6 +21,12 @@ const BYTES_GROWTH = 1.5;
 
 export type NodeAcknowledgement = Acknowledgement<Message, Note>;
 
+/** A `RecoveredLog` whose entries the driver has applied in advance, so that it need not keep them or block. */
+export interface ReplayedLog extends Pick<RecoveredLog, 'nextIndex'> {
+  readonly state: IndexedState;
+  readonly entryCount: number;
+}
+
 type LogSettings = Pick<
   Settings,
   'snapshotAfterEntries' | 'snapshotAfterBytes' | 'snapshotGrowth' | 'acknowledgeDurable' | 'cellPrefix'
@@ -56,12 +62,11 @@ export class WriteAheadLog extends RecordLog<Message, Note, LogEntry> {
     | { readonly upTo: number; readonly entryCount: number; readonly replacedCount: number }
     | undefined;
 
-  /** @param replayed see `NodeOptions.replayed` */
-  constructor(recovered: RecoveredLog, settings: LogSettings, replayed?: IndexedState) {
-    super(replayed ?? new IndexedState(settings.cellPrefix), recovered.nextIndex);
+  constructor(recovered: RecoveredLog | ReplayedLog, settings: LogSettings) {
+    const { state, entryCount } = 'state' in recovered ? recovered : replay(recovered, settings);
+    super(state, recovered.nextIndex);
     this.#settings = settings;
-    if (replayed === undefined) for (const entry of recovered.entries) this.state.apply(entry);
-    this.#entryCount = recovered.entries.length;
+    this.#entryCount = entryCount;
   }
 
   /** The estimated memory used by entries that are not durable yet. Grows while the disk is full or slow. */
@@ -150,6 +155,12 @@ export class WriteAheadLog extends RecordLog<Message, Note, LogEntry> {
     effects.snapshot(upTo, this.state.toSnapshot());
     return true;
   }
+}
+
+function replay({ entries, nextIndex }: RecoveredLog, { cellPrefix }: LogSettings): ReplayedLog {
+  const state = new IndexedState(cellPrefix);
+  for (const entry of entries) state.apply(entry);
+  return { state, entryCount: entries.length, nextIndex };
 }
 
 function estimateBytes(entry: LogEntry): number {

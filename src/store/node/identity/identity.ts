@@ -25,7 +25,7 @@ export class Identity {
   /** @param processNonce a random number that tells this process from others with a copy of the same disk */
   constructor(options: NodeOptions, processNonce: number, now: Tick) {
     this.#id = options.id;
-    this.log = new WriteAheadLog(options.recovered, options.settings, options.replayed);
+    this.log = new WriteAheadLog(options.recovered, options.settings);
     this.claim = new Claim(options, processNonce, this.log, now);
     this.#registrar = new Registrar(this.log);
   }

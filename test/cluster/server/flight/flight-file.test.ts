@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import test from 'ava';
 import { nodeId } from '../../../../src/base/model/ids.ts';
 import { tick } from '../../../../src/base/model/time.ts';
+import { EncodedLog } from '../../../../src/cluster/server/flight/encoded-log.ts';
 import {
   type FlightHeader,
   FlightWriter,
@@ -29,7 +30,7 @@ test('requests to change the ring are read from flight records of version 0.1.0'
   t.teardown(() => rmSync(folder, { recursive: true }));
   const path = join(folder, 'flight.rec');
   const change = { kind: 'leave', node: nodeId(2), epoch: 3 } as const;
-  const file = new FlightWriter(path, HEADER, []);
+  const file = new FlightWriter(path, HEADER, new EncodedLog(Infinity));
   file.writeInput({ kind: 'wished', now: tick(5), wish: change } as unknown as Input, 0);
   file.close();
   t.deepEqual(
@@ -43,7 +44,7 @@ test('a watch of one key that 0.1.0 has recorded is not replayed as a watch of a
   t.teardown(() => rmSync(folder, { recursive: true }));
   const path = join(folder, 'flight.rec');
   const watched = { kind: 'watched', now: 5, watch: 1, credit: 16 };
-  const file = new FlightWriter(path, HEADER, []);
+  const file = new FlightWriter(path, HEADER, new EncodedLog(Infinity));
   file.writeInput({ ...watched, selection: { prefix: 'k', exactly: true } } as unknown as Input, 0);
   file.close();
   t.like(
@@ -56,7 +57,7 @@ test('replay compares the digests of its own release, and says that it skips tho
   const folder = mkdtempSync(join(tmpdir(), 'orrery-'));
   t.teardown(() => rmSync(folder, { recursive: true }));
   const path = join(folder, 'flight.rec');
-  const file = new FlightWriter(path, HEADER, []);
+  const file = new FlightWriter(path, HEADER, new EncodedLog(Infinity));
   file.writeDigest('wrong');
   file.close();
   t.is((await follow(['replay', path], folder)).status, 1);

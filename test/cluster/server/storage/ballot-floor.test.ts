@@ -9,6 +9,7 @@ import { temporaryFolder } from '../../../cli/application.ts';
 import { AgreedNode } from '../../../store/node/ownership/agreed-node.ts';
 import { sends } from '../../../store/node/recorded-effects.ts';
 import { recordAt, SOME_KEY } from '../../../store/node/replication/records.ts';
+import { readLog } from './read-log.ts';
 
 const floor = recordAt(9).version;
 
@@ -36,7 +37,7 @@ for (const storage of STORAGES)
       await engine.close();
 
       const reopened = await openEngine(storage, folder);
-      const replica = startReplica((await reopened.recover()).entries);
+      const replica = startReplica((await readLog(reopened)).entries);
       await reopened.close();
       const propose = (counter: number) => {
         const [request, record] = [requestId(counter), recordAt(counter)];

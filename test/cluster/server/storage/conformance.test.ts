@@ -16,6 +16,7 @@ import { applyLog } from '../../../store/node/durability/apply-log.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
 import { createPut } from './create-put.ts';
 import { ENGINES, foldEntries } from './engines.ts';
+import { readLog } from './read-log.ts';
 
 /** Actions on an engine: write entries together, write a snapshot, or reopen it. */
 const anyDeed = fc.oneof(
@@ -26,7 +27,7 @@ const anyDeed = fc.oneof(
 for (const [name, open] of ENGINES) {
   test(`${name}: an empty folder holds nothing, and the first entry has index 0`, async (t) => {
     const engine = await open(temporaryFolder(t));
-    t.deepEqual(await engine.recover(), { entries: [], nextIndex: 0, tornCount: 0, corruptCount: 0 });
+    t.deepEqual(await readLog(engine), { entries: [], nextIndex: 0, tornCount: 0, corruptCount: 0 });
     await engine.close();
   });
 
@@ -53,7 +54,7 @@ for (const [name, open] of ENGINES) {
         }
         await engine.close();
         const again = await open(folder);
-        const { entries, nextIndex, tornCount, corruptCount } = await again.recover();
+        const { entries, nextIndex, tornCount, corruptCount } = await readLog(again);
         await again.close();
         rmSync(folder, { recursive: true });
         t.deepEqual([nextIndex, tornCount, corruptCount], [written.length, 0, 0]);
@@ -76,7 +77,7 @@ for (const [name, open] of ENGINES) {
     await engine.write(first.length, [remove('b'), date(30), remove('d')]);
     await engine.close();
     const again = await open(folder);
-    const { tombstoneAges } = applyLog((await again.recover()).entries);
+    const { tombstoneAges } = applyLog((await readLog(again)).entries);
     await again.close();
     t.deepEqual(
       [...tombstoneAges.listOldestFirst()].map((tombstone) => `${tombstone.key} ${tombstone.date}`),
@@ -94,7 +95,7 @@ for (const [name, open] of ENGINES) {
     await engine.write(11, [createPut(11)]);
     await engine.close();
     const again = await open(folder);
-    const { entries, nextIndex } = await again.recover();
+    const { entries, nextIndex } = await readLog(again);
     await again.close();
     t.is(nextIndex, 12);
     t.deepEqual(foldEntries(entries), foldEntries([...first, createPut(10), createPut(11)]));
@@ -112,7 +113,7 @@ for (const name of STORAGES) {
       if (durable > 60) writer.kill('SIGKILL');
     }
     const engine = await openEngine(name, folder);
-    const recovered = await engine.recover();
+    const recovered = await readLog(engine);
     await engine.close();
     const { entries, nextIndex, corruptCount } = recovered;
     t.true(nextIndex > durable, `${nextIndex} entries of more than ${durable}`);

@@ -9,6 +9,7 @@ import { LogFileEngine } from '../../../../src/cluster/server/storage/log-files.
 import { temporaryFolder } from '../../../cli/application.ts';
 import { createPut } from './create-put.ts';
 import { foldEntries } from './engines.ts';
+import { readLog } from './read-log.ts';
 
 const logsIn = (folder: string) => readdirSync(folder).filter((name) => name.endsWith('.log2'));
 
@@ -27,7 +28,7 @@ test('a corrupt entry in LMDB is reported as lost, and the others are recovered'
   await log.put(1, spoilt);
   await root.close();
   const again = new LmdbEngine(folder);
-  const { entries, nextIndex, corruptCount } = await again.recover();
+  const { entries, nextIndex, corruptCount } = await readLog(again);
   await again.close();
   t.deepEqual([nextIndex, corruptCount], [3, 1]);
   t.deepEqual(entries, [createPut(0), { kind: 'lost', key: undefined }, createPut(2)]);
@@ -46,7 +47,7 @@ test('in log files, corrupt entries are reported as lost, and an incomplete batc
   spoil('k3');
   writeFileSync(path, bytes);
   const again = new LogFileEngine(folder);
-  t.deepEqual(await again.recover(), {
+  t.deepEqual(await readLog(again), {
     entries: [createPut(0), { kind: 'lost', key: undefined }, createPut(2)],
     nextIndex: 3,
     tornCount: 1,
@@ -55,7 +56,7 @@ test('in log files, corrupt entries are reported as lost, and an incomplete batc
   await again.write(3, [createPut(4)]);
   await again.close();
   const third = new LogFileEngine(folder);
-  t.deepEqual((await third.recover()).entries.slice(2), [createPut(2), createPut(4)]);
+  t.deepEqual((await readLog(third)).entries.slice(2), [createPut(2), createPut(4)]);
   await third.close();
 });
 
@@ -76,7 +77,7 @@ async function playSteps(folder: string, steps: string): Promise<void> {
 }
 
 const countLost = async (folder: string) =>
-  (await new LogFileEngine(folder).recover()).entries.filter(({ kind }) => kind === 'lost').length;
+  (await readLog(new LogFileEngine(folder))).entries.filter(({ kind }) => kind === 'lost').length;
 
 test('the loss of the last log file is reported, also after the node has written again', async (t) => {
   for (const steps of ['wwsw', 'wwws', 'wwsrw', 'wwrw', 'wwwrs']) {
@@ -117,7 +118,7 @@ test('the log continues in another file before the first one is too long, and lo
   await engine.close();
   t.deepEqual(logsIn(folder), ['0.log2', '3.log2']);
   const again = new LogFileEngine(folder);
-  t.deepEqual(foldEntries((await again.recover()).entries), foldEntries(entries));
+  t.deepEqual(foldEntries((await readLog(again)).entries), foldEntries(entries));
   await again.close();
 });
 
@@ -133,7 +134,7 @@ test('entries that a process wrote after it lost the folder give way to those of
   await owner.write(2, [createPut(2)]);
   await Promise.all([lost.close(), owner.close()]);
   const again = new LogFileEngine(folder);
-  const { entries } = await again.recover();
+  const { entries } = await readLog(again);
   await again.close();
   t.deepEqual(entries, [createPut(0), createPut(1, '"owner"'), createPut(2)]);
 });
@@ -166,7 +167,7 @@ test('missing entries of a snapshot file are always reported, even at its end', 
   for (const length of [whole.length - 1, whole.length / 2, 0]) {
     truncateSync(path, length);
     const again = new LogFileEngine(folder);
-    const found = await again.recover();
+    const found = await readLog(again);
     await again.close();
     t.deepEqual([found.nextIndex, found.corruptCount], [1_200, 1]);
     t.deepEqual(found.entries.at(-1), { kind: 'lost', key: undefined });

@@ -1,11 +1,14 @@
 import test from 'ava';
-import { LogFileEngine } from '../../../../src/cluster/server/storage/log-files.ts';
+import { openEngine } from '../../../../src/cluster/server/storage/engines.ts';
+import { restoreFolder } from '../../../../src/cluster/server/storage/offline.ts';
 import { sizeOf } from '../../../bench/live/disk-use.ts';
 import { temporaryFolder } from '../../../cli/application.ts';
 import { until } from '../../../until.ts';
 import { send } from '../clients.ts';
 import { openLoneServer } from '../lone-server.ts';
 import { createPut } from './create-put.ts';
+import { foldEntries } from './engines.ts';
+import { readLog } from './read-log.ts';
 
 const MEGABYTE = 1_000_000;
 const VALUE_BYTES = MEGABYTE / 2;
@@ -30,22 +33,27 @@ for (const keyCount of [1, 60])
     },
   );
 
-test.serial('a log of few large entries is compacted at the start', async (t) => {
-  const folder = temporaryFolder(t);
-  const engine = new LogFileEngine(folder);
-  await engine.recover();
-  await engine.write(
-    0,
-    Array.from({ length: 70 }, (_, index) => createPut(index, BODY)),
-  );
-  await engine.close();
-  for (const start of ['first', 'second']) {
-    const { entries, nextIndex, corruptCount } = await new LogFileEngine(folder).recover();
-    t.deepEqual(
-      [entries.filter(({ kind }) => kind === 'put').length, nextIndex, corruptCount],
-      [7, 70, 0],
-      start,
-    );
-    t.true(sizeOf(folder) < 8 * VALUE_BYTES);
-  }
-});
+for (const storage of ['log', 'lmdb'] as const)
+  for (const [name, count, value] of [
+    ['few large', 70, BODY],
+    ['many small', 60_000, '1'],
+  ] as const)
+    test.serial(`${storage}: a log of ${name} entries is compacted after the start`, async (t) => {
+      const data = temporaryFolder(t);
+      await restoreFolder(data, 'orrery', storage, (async function* () {})());
+      const engine = await openEngine(storage, data);
+      const { nextIndex } = await engine.recover();
+      const written = Array.from({ length: count }, (_, index) => createPut(index, value));
+      await engine.write(nextIndex, written);
+      await engine.close();
+      const server = await openLoneServer(t, { data });
+      await until('a snapshot', async () => server.node.noteCounts['log-shortened']);
+      await server.close();
+      const again = await openEngine(storage, data);
+      const { entries, corruptCount } = await readLog(again);
+      await again.close();
+      t.is(corruptCount, 0);
+      t.is(entries.filter(({ kind }) => kind === 'put').length, 7);
+      t.deepEqual(foldEntries(entries.filter(({ kind }) => kind === 'put')), foldEntries(written));
+      if (storage === 'log') t.true(sizeOf(data) < 7 * value.length + 3 * MEGABYTE);
+    });

@@ -22,6 +22,7 @@ import { until } from '../../../until.ts';
 import { send } from '../clients.ts';
 import { openLoneServer } from '../lone-server.ts';
 import { Running, untilPortIsClosed } from '../running.ts';
+import { readLog } from './read-log.ts';
 
 const OTHER_FILES = ['lost+found/0.log2', 'backup.ndjson'];
 const REFUSALS: Readonly<Record<FolderKind, RegExp>> = {
@@ -221,7 +222,7 @@ test.serial('a compaction can leave a founder without a log file, and it still s
   const data = temporaryFolder(t);
   await restoreFolder(data, 'orrery', 'log', values('old'));
   const engine = await openEngine('log', data);
-  const { nextIndex, entries } = await engine.recover();
+  const { nextIndex, entries } = await readLog(engine);
   await engine.writeSnapshot(nextIndex, entries);
   await engine.close();
   t.deepEqual(listRecordFiles(data, 'log'), ['1.snapshot2']);

@@ -8,6 +8,7 @@ import { needs } from '../../../needs.ts';
 import { repositoryRoot } from '../../../tidy/repository.ts';
 import { measureWaiting } from '../../../waiting-time.ts';
 import { InMemoryEngine } from './in-memory-engine.ts';
+import { readLog } from './read-log.ts';
 
 /** An engine on a full disk, until there is space. */
 class CrowdedEngine extends InMemoryEngine {
@@ -46,7 +47,7 @@ test('on a full disk nothing is acknowledged; once there is space, all entries a
   clearInterval(written);
   t.deepEqual(reported, ['here is full: free some space there', 'room', 'appended 1', 'appended 2']);
   await commit.close();
-  t.deepEqual((await engine.recover()).entries, [entry('a'), entry('b'), entry('c')]);
+  t.deepEqual((await readLog(engine)).entries, [entry('a'), entry('b'), entry('c')]);
 });
 
 test('a snapshot for which no file can be opened is written later, and ends no node', async (t) => {

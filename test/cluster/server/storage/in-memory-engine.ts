@@ -1,4 +1,4 @@
-import type { Engine, Recovery } from '../../../../src/cluster/server/storage/engine.ts';
+import type { Engine, Recovery, RecoveryTarget } from '../../../../src/cluster/server/storage/engine.ts';
 import { DurableState } from '../../../../src/store/node/durability/durable-state.ts';
 import type { LogEntry } from '../../../../src/store/node/log-entry.ts';
 
@@ -7,8 +7,9 @@ export class InMemoryEngine implements Engine {
   readonly #state = new DurableState();
   #nextIndex = 0;
 
-  async recover(): Promise<Recovery> {
-    return { entries: this.#state.toEntries(), nextIndex: this.#nextIndex, tornCount: 0, corruptCount: 0 };
+  async recover(target?: RecoveryTarget): Promise<Recovery> {
+    for (const entry of this.#state.toSnapshot()) target?.apply(entry);
+    return { nextIndex: this.#nextIndex, tornCount: 0, corruptCount: 0 };
   }
 
   async write(first: number, entries: readonly LogEntry[]): Promise<void> {

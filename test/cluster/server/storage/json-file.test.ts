@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import test from 'ava';
 import { JsonFileEngine } from '../../../../src/cluster/server/storage/json-file.ts';
 import { temporaryFolder } from '../../../cli/application.ts';
+import { readLog } from './read-log.ts';
 
 const VERSION = { counter: 7, node: 1 };
 const EPOCH = { number: 2, owners: [{ node: 1, seat: 0, since: 1 }] };
@@ -25,7 +26,7 @@ test('a data.json of 0.1.0 opens with all its entries, and is written with the s
   const path = join(folder, 'data.json');
   writeFileSync(path, JSON.stringify({ format: 1, nextIndex: 8, keys: {}, rest: STORED_ENTRIES }));
   const engine = new JsonFileEngine(folder);
-  const kinds = (await engine.recover()).entries.map(({ kind }) => kind);
+  const kinds = (await readLog(engine)).entries.map(({ kind }) => kind);
   t.true(kinds.includes('ring-change-request') && kinds.includes('peer-relearned'));
   await engine.write(8, []);
   const { rest } = JSON.parse(readFileSync(path, 'utf8')) as { rest: readonly { kind: string }[] };

@@ -3,6 +3,7 @@ import { key, nodeId } from '../../../../src/base/model/ids.ts';
 import { JsonFileEngine } from '../../../../src/cluster/server/storage/json-file.ts';
 import { toProcessEntry } from '../../../../src/store/node/identity/process-entry.ts';
 import { temporaryFolder } from '../../../cli/application.ts';
+import { readLog } from './read-log.ts';
 
 test('a JSON file keeps the starts that have stored nothing, once each and at its end', async (t) => {
   const folder = temporaryFolder(t);
@@ -18,6 +19,6 @@ test('a JSON file keeps the starts that have stored nothing, once each and at it
   await engine.write(0, [first, put]);
   await engine.write(2, [second]);
   await engine.write(2, [second]);
-  const { entries } = await new JsonFileEngine(folder).recover();
+  const { entries } = await readLog(new JsonFileEngine(folder));
   t.deepEqual(entries, [first, put, { kind: 'counter', counter: 3 }, second]);
 });

@@ -5,13 +5,14 @@ import { LmdbEngine } from '../../../../src/cluster/server/storage/lmdb.ts';
 import type { LogEntry } from '../../../../src/store/node/log-entry.ts';
 import { temporaryFolder } from '../../../cli/application.ts';
 import { createPut } from './create-put.ts';
+import { readLog } from './read-log.ts';
 
 const KEYS = 2 ** 32;
 const ENTRIES = [0, 1, 2, 3, 4, 5].map((index) => createPut(index));
 
 async function recover(folder: string) {
   const engine = new LmdbEngine(folder);
-  const found = await engine.recover();
+  const found = await readLog(engine);
   await engine.close();
   return found;
 }

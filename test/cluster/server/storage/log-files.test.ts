@@ -3,12 +3,13 @@ import test from 'ava';
 import { LogFileEngine } from '../../../../src/cluster/server/storage/log-files.ts';
 import { temporaryFolder } from '../../../cli/application.ts';
 import { createPut } from './create-put.ts';
+import { readLog } from './read-log.ts';
 
 test('a node that starts again and again keeps few files, and all that it stored', async (t) => {
   const folder = temporaryFolder(t);
   for (let index = 0; index < 20; index += 1) {
     const engine = new LogFileEngine(folder);
-    const { entries, nextIndex, corruptCount } = await engine.recover();
+    const { entries, nextIndex, corruptCount } = await readLog(engine);
     const held = new Map(
       entries.flatMap((entry) => ('record' in entry ? [[entry.record.key, entry.record.value]] : [])),
     );

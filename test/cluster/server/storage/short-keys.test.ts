@@ -7,6 +7,7 @@ import { listRecordFiles } from '../../../../src/cluster/server/storage/folder-k
 import { LogFileEngine } from '../../../../src/cluster/server/storage/log-files.ts';
 import type { LogEntry } from '../../../../src/store/node/log-entry.ts';
 import { temporaryFolder } from '../../../cli/application.ts';
+import { readLog } from './read-log.ts';
 
 const ENTRIES = ['txn/a', '', RESERVED_PREFIX, 'ÿ'].map(
   (name): LogEntry => ({ kind: 'drop', key: key(RESERVED_PREFIX + name) }),
@@ -25,7 +26,7 @@ test('a log migrates to format 2 with all its entries, also if that is interrupt
 
   renameSync(join(folder, '1.snapshot2'), join(folder, '1.snapshot1'));
   const reopened = new LogFileEngine(folder);
-  t.deepEqual(await reopened.recover(), { entries: ENTRIES, nextIndex: 4, tornCount: 0, corruptCount: 0 });
+  t.deepEqual(await readLog(reopened), { entries: ENTRIES, nextIndex: 4, tornCount: 0, corruptCount: 0 });
   await reopened.writeSnapshot(4, ENTRIES.slice(0, 2));
   t.deepEqual(listRecordFiles(folder, 'log'), ['4.snapshot2']);
   t.true(statSync(join(folder, '4.snapshot2')).size < 50);
