@@ -34,6 +34,11 @@ export function planOffersAfterChange(
   };
 }
 
+/** Most keys need no offer, and a sweep then need not read their records. */
+export function hasTargets(plans: readonly OfferPlan[]): boolean {
+  return plans.some(({ targets }) => targets.length > 0);
+}
+
 /** Not `every` with `includes`: this runs for each write, and the lists are nearly always equal. */
 function isSubset(subset: readonly NodeId[], superset: readonly NodeId[]): boolean {
   for (let index = 0; index < subset.length; index += 1) {

@@ -11,7 +11,7 @@ import type { CoreSettings } from '../settings.ts';
 import { STABILIZE_TIMER } from '../timer.ts';
 import { getKeysPerStep, KeySweep } from './key-sweep.ts';
 import { PendingOffers, weighOffer } from './pending-offers.ts';
-import { type OfferPlan, planOffersAfterChange } from './plan-offers.ts';
+import { hasTargets, type OfferPlan, planOffersAfterChange } from './plan-offers.ts';
 
 /**
  * Rebalances records after a ring change ("stabilization"): restores N replicas of every key and drops
@@ -144,8 +144,9 @@ export class Stabilizer {
 
   /** Adds the offers of one key. Returns false, and adds none, if the sweep must wait for room in a window. */
   #planKey(sweep: KeySweep, key: Key): boolean {
-    const record = this.store.getNewest(key);
     const plans = this.listPlans(sweep, key);
+    if (!hasTargets(plans)) return true;
+    const record = this.store.getNewest(key);
     const fullTargets: NodeId[] = [];
     for (const { targets } of plans)
       for (const target of targets) if (!this.offers.hasRoom(target)) fullTargets.push(target);
