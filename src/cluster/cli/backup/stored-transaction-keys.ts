@@ -2,34 +2,31 @@
 
 import { randomBytes } from 'node:crypto';
 import { stringifyDeep } from '../../../base/lib/json.ts';
-import { isReserved, RESERVED_PREFIX } from '../../../base/model/reserved-keys.ts';
+import { key as toKey } from '../../../base/model/ids.ts';
+import { RESERVED_PREFIX } from '../../../base/model/reserved-keys.ts';
 import { getFinalContent } from '../../../store/node/transactions/backup.ts';
 import { type Cell, KEY_CELLS, parseCell } from '../../../store/node/transactions/cell.ts';
+import type { MergedRecords } from '../../server/storage/merged-records.ts';
 import type { SavedKey } from './snapshot-file.ts';
 
-/** Returns the keys of transactions among the records of stopped nodes, with every transaction decided. */
-export function findTransactionKeys(
-  records: readonly { readonly key: string; readonly value: string | null }[],
-): readonly SavedKey[] {
-  const cells = new Map<string, Cell>();
-  for (const { key, value } of records) {
+/** Yields the keys of transactions among the records of stopped nodes, with every transaction decided. */
+export function* findTransactionKeys(records: MergedRecords): Generator<SavedKey, undefined> {
+  const findCell = (name: string): Cell | undefined => {
+    const record = records.get(toKey(RESERVED_PREFIX + name));
+    return record && parseCell(name, record.value).cell;
+  };
+  for (const { key, value } of records.from(RESERVED_PREFIX + KEY_CELLS)) {
     const name = key.slice(RESERVED_PREFIX.length);
-    if (isReserved(key)) cells.set(name, parseCell(name, value).cell);
+    if (!name.startsWith(KEY_CELLS)) return;
+    const content = getFinalContent(parseCell(name, value).cell, findCell);
+    if (content === undefined) continue;
+    yield {
+      key: name.slice(KEY_CELLS.length),
+      value: JSON.parse(content.value),
+      expires: content.expires,
+      txn: true,
+    };
   }
-  return [...cells].flatMap(([name, cell]) => {
-    const content = name.startsWith(KEY_CELLS)
-      ? getFinalContent(cell, (other) => cells.get(other))
-      : undefined;
-    if (content === undefined) return [];
-    return [
-      {
-        key: name.slice(KEY_CELLS.length),
-        value: JSON.parse(content.value),
-        expires: content.expires,
-        txn: true,
-      },
-    ];
-  });
 }
 
 /** Returns what a new data folder stores for a key. Its revision is new, so no check from before passes. */

@@ -19,19 +19,17 @@ import { findTransactionKeys, toStoredCell } from '../backup/stored-transaction-
 export async function snapshotDataFolder(dataFolder: string, file: string): Promise<ExitStatus> {
   const { records, nodeCount, missingNodes, mayLackWrites, omittedFolders, corruptCount, clockOffset } =
     await withUserErrors(dataFolder, () => readStoppedNodes(dataFolder));
-  // Sorted by key, like a snapshot of a running cluster, so that the same data gives the same file.
-  const sortedRecords = records.toSorted((a, b) => (a.key < b.key ? -1 : 1));
   const inUnixTime = (saved: SavedKey): SavedKey =>
     saved.expires === undefined ? saved : { ...saved, expires: saved.expires - clockOffset };
-  // A generator, so that only one parsed value is in memory at a time.
+  // Sorted by key, like a snapshot of a running cluster, so that the same data gives the same file.
   function* parseRecords(): Iterable<SavedKey> {
-    for (const { key, value, expires } of sortedRecords) {
+    for (const { key, value, expires } of records.from('')) {
       const isTombstone = value === null;
       if (!isTombstone && !isReserved(key)) yield inUnixTime({ key, value: JSON.parse(value), expires });
     }
   }
-  const transactionKeys = findTransactionKeys(sortedRecords).map(inUnixTime);
-  const format = transactionKeys.length > 0 ? 2 : 1;
+  const transactionKeys = findTransactionKeys(records).map(inUnixTime);
+  const format = findTransactionKeys(records).next().done === true ? 1 : 2;
   const keyCount = await writeSnapshot(file, [parseRecords(), transactionKeys], undefined, format);
   printSnapshotLine(
     file,

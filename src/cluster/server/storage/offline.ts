@@ -1,9 +1,7 @@
 import { join } from 'node:path';
 import { majorityOf } from '../../../base/lib/numbers.ts';
 import { key } from '../../../base/model/ids.ts';
-import type { StoredRecord } from '../../../base/model/record.ts';
 import type { Tick } from '../../../base/model/time.ts';
-import { compareVersion, type Version } from '../../../base/model/version.ts';
 import { findMedianOffset } from '../../../store/node/clock/cluster-time.ts';
 import { holdsData } from '../../../store/node/cluster/cluster-facts.ts';
 import { DurableState } from '../../../store/node/durability/durable-state.ts';
@@ -15,14 +13,14 @@ import { DataFolder } from './folder.ts';
 import { createFolderError, listNodeSubfolders, requireFolderKind } from './folder-kind.ts';
 import { readIdentity } from './identity.ts';
 import { lockFolder } from './lock.ts';
+import { MergedRecords } from './merged-records.ts';
 import { endRestore } from './restore-marker.ts';
 import { readStoredTime } from './side-files.ts';
 import { toStorageError } from './storage-error.ts';
 
 /** The merged data of stopped nodes. */
 export interface OfflineData {
-  /** The newest record of each key. */
-  readonly records: readonly StoredRecord[];
+  readonly records: MergedRecords;
   /** The number of node folders that were read. */
   readonly nodeCount: number;
   /** The present and future owners of the newest ring whose records are not among them. */
@@ -44,9 +42,7 @@ export interface OfflineData {
  */
 export async function readStoppedNodes(path: string): Promise<OfflineData> {
   const folders: string[] = [];
-  const newestRecords = new Map<string, StoredRecord>();
-  const holderCounts = new Map<string, number>();
-  const evictionFloors: Version[] = [];
+  const records = new MergedRecords();
   let corruptCount = 0;
   let damagedNodeCount = 0;
   let epoch: Epoch | undefined;
@@ -57,13 +53,7 @@ export async function readStoppedNodes(path: string): Promise<OfflineData> {
     corruptCount += state.lostEntryCount;
     if (state.lostEntryCount > 0) damagedNodeCount += 1;
     if ((state.epoch?.number ?? 0) > (epoch?.number ?? 0)) epoch = state.epoch;
-    if (state.evictionFloor !== undefined) evictionFloors.push(state.evictionFloor);
-    for (const record of state.records.values()) {
-      const newest = newestRecords.get(record.key);
-      const order = newest === undefined ? 1 : compareVersion(record.version, newest.version);
-      if (order > 0) newestRecords.set(record.key, record);
-      if (order >= 0) holderCounts.set(record.key, order > 0 ? 1 : (holderCounts.get(record.key) ?? 0) + 1);
-    }
+    records.add(state);
   }
   if (folders.length === 0) throw createFolderError(path, 'no-records', DEFAULT_STORAGE);
   const identities = folders.flatMap((folder) => readIdentity(folder) ?? []);
@@ -76,12 +66,9 @@ export async function readStoppedNodes(path: string): Promise<OfflineData> {
   const clockOffset = findMedianOffset(
     folders.map((folder) => readStoredTime(folder, readIdentity(folder)?.incarnation ?? 0)?.offset ?? 0),
   );
-  // Unless a quorum holds it, a record below a node's floor may be one that an evicted write has replaced.
-  const isCurrent = ({ key, version }: StoredRecord): boolean =>
-    (holderCounts.get(key) ?? 0) >= quorum ||
-    evictionFloors.every((floor) => compareVersion(version, floor) > 0);
+  records.quorum = quorum;
   return {
-    records: [...newestRecords.values()].filter(isCurrent),
+    records,
     nodeCount: folders.length,
     missingNodes,
     mayLackWrites: missingNodes.length + damagedNodeCount >= quorum,
@@ -118,6 +105,7 @@ async function readNode(folder: string): Promise<DurableState | undefined> {
 }
 
 const ENTRIES_PER_WRITE = 1_000;
+const CHARACTERS_PER_WRITE = 4 * 1024 * 1024;
 
 /** A key and value to restore. `expires` is in Unix milliseconds. */
 export interface InitialValue {
@@ -145,10 +133,12 @@ export async function restoreFolder(
     // Version counters of live nodes follow the clock, so start from the current time.
     let versionCounter = Date.now();
     let batch: LogEntry[] = [];
+    let characterCount = 0;
     const flushBatch = async (): Promise<void> => {
       await engine.write(nextIndex, batch);
       nextIndex += batch.length;
       batch = [];
+      characterCount = 0;
     };
     for await (const { key: name, value, expires } of values) {
       versionCounter += 1;
@@ -156,7 +146,10 @@ export async function restoreFolder(
       // A new cluster's time begins as Unix time.
       const expiry = expires === undefined ? {} : { expires: expires as Tick };
       batch.push({ kind: 'put', record: { key: key(name), version, value, ...expiry } });
-      if (batch.length >= ENTRIES_PER_WRITE) await flushBatch();
+      characterCount += value.length;
+      const isFull = batch.length >= ENTRIES_PER_WRITE || characterCount >= CHARACTERS_PER_WRITE;
+      // Each write of `json` rewrites all keys.
+      if (isFull && folder.storage !== 'json') await flushBatch();
     }
     await flushBatch();
     // The node must not join a running cluster, where its restored values would overwrite newer ones.

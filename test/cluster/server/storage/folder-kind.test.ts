@@ -46,7 +46,10 @@ const listServedKeys = (address: string): Promise<readonly string[]> =>
   });
 
 const listStoredKeys = async (data: string): Promise<readonly string[]> =>
-  (await readStoppedNodes(data)).records.map(({ key }) => key);
+  (await readStoppedNodes(data)).records
+    .from('')
+    .toArray()
+    .map(({ key }) => key);
 
 type Command = (t: ExecutionContext, data: string, storage: StorageName) => Promise<readonly string[]>;
 

@@ -37,7 +37,7 @@ test('a backup of stopped nodes leaves out a value whose newer write they may ha
   }
   const { records } = await readStoppedNodes(cluster);
   t.deepEqual(
-    records.map((record) => record.key),
-    ['hot', 'fresh'],
+    Array.from(records.from(''), (record) => record.key),
+    ['fresh', 'hot'],
   );
 });

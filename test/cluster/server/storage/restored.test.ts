@@ -51,7 +51,7 @@ test('a folder with a part of a backup is refused, and the same restore begins a
   await t.throwsAsync(DataFolder.open(options), { message: /restore was interrupted/ });
   await t.throwsAsync(readStoppedNodes(data), { message: /restore was interrupted/ });
   await restoreFolder(data, 'orrery', undefined, values(2_600));
-  t.is((await readStoppedNodes(data)).records.length, 2_600);
+  t.is((await readStoppedNodes(data)).records.from('').toArray().length, 2_600);
   await t.throwsAsync(restoreFolder(data, 'orrery', undefined, values(1)), {
     message: /already belongs/,
   });
@@ -65,7 +65,7 @@ test('a repeated restore keeps the files that it has not written, also under the
   await t.throwsAsync(restoreFolder(data, 'orrery', 'log', values(1_500, true)), { message: /interrupted/ });
   await t.throwsAsync(restoreFolder(data, 'orrery', 'json', values(1)), { message: /holds data.json, but/ });
   await restoreFolder(data, 'orrery', 'log', values(3));
-  t.is((await readStoppedNodes(data)).records.length, 3);
+  t.is((await readStoppedNodes(data)).records.from('').toArray().length, 3);
   for (const name of names) t.is(readFileSync(join(data, name), 'utf8'), name);
 });
 
@@ -76,7 +76,7 @@ test('a second restore deletes nothing of one that is running', async (t) => {
     await t.throwsAsync(restoreFolder(data, 'orrery', 'log', values(1)), { message: /is in use/ });
   }
   await restoreFolder(data, 'orrery', 'log', disturbed());
-  t.is((await readStoppedNodes(data)).records.length, 1_500);
+  t.is((await readStoppedNodes(data)).records.from('').toArray().length, 1_500);
 });
 
 test("a user's file that is called lock is not taken for a stale lock", async (t) => {
