@@ -90,7 +90,7 @@ spec:
               valueFrom: { secretKeyRef: { name: orrery, key: token } }
             - name: ORRERY_READ_TOKEN
               valueFrom: { secretKeyRef: { name: orrery, key: read-token } }
-            # Half of this heap is for data.
+            # By default, data may take half of this size. ORRERY_MAX_MEMORY sets another limit.
             - name: NODE_OPTIONS
               value: --max-old-space-size=1536
           ports:

@@ -1,4 +1,3 @@
-import { getHeapStatistics } from 'node:v8';
 import type { NodeId } from '../../base/model/ids.ts';
 import { type Operation, writtenValue } from '../../base/model/operation.ts';
 import {
@@ -13,22 +12,18 @@ import { findRemovalProblem } from './headroom-advice.ts';
 import type { LiveNode } from './live-node.ts';
 import type { Log } from './log.ts';
 import { Problem } from './rest/problem.ts';
-import { getHeapBytes } from './runtime/heap-size.ts';
+import {
+  fitsWholeHeap,
+  getDataShare,
+  getHeapBytes,
+  getHeapShare,
+  getMachineBytes,
+} from './runtime/heap-size.ts';
 import { ServeError } from './serve-error.ts';
 
 const MEGABYTE = 1024 * 1024;
-/** The heap that an empty node needs. */
-const BASE_HEAP_BYTES = 64 * MEGABYTE;
-/** Garbage from reading the log, which V8 may move to the old generation at once. The process ends if it does not fit. */
-const RECOVERY_BYTES = 16 * MEGABYTE;
 /**
- * The fraction of the remaining heap available for data. The rest is for snapshots, listings, pending
- * requests and uncollected garbage.
- */
-const DATA_SHARE = 0.5;
-const MIN_LIMIT_BYTES = MEGABYTE;
-/**
- * Limit on writes waiting for the disk, as a fraction of the memory limit and in addition to it. The other
+ * Limit on writes waiting for the disk, as a fraction of the memory limit or the heap's share, whichever is less. The other
  * replicas can acknowledge writes without this node, so with a slow or full disk its backlog would otherwise
  * grow forever.
  */
@@ -38,8 +33,7 @@ const CHECK_INTERVAL_MS = 200;
 /** For how long a deleted key is remembered at least. One tick is one millisecond. */
 const TOMBSTONE_MINUTES = LAN.minTombstoneTicks / 60_000;
 
-const getShare = (heapBytes: number): number =>
-  Math.max(MIN_LIMIT_BYTES, Math.floor(DATA_SHARE * (heapBytes - BASE_HEAP_BYTES)));
+const HEAP_CURE = 'a larger heap (NODE_OPTIONS=--max-old-space-size=MB)';
 
 /**
  * Returns the memory for the data of one of the processes in a container, if that is less than its heap allows. Node's
@@ -48,24 +42,25 @@ const getShare = (heapBytes: number): number =>
 export function findContainerShare(processCount: number): number | undefined {
   // Without a limit, Node reports 0.
   const processBytes = (process.constrainedMemory() || Infinity) / processCount;
-  return processBytes < getHeapBytes() ? getShare(processBytes - RECOVERY_BYTES) : undefined;
+  return processBytes < getHeapBytes() ? getDataShare(processBytes) : undefined;
 }
 
 /**
- * Returns the memory limit for a node's data: `--max-memory` if given, otherwise the most that the heap
- * and the container allow.
- * @throws ServeError if the requested limit does not fit in this process's heap, even with its young generation
+ * Returns the memory limit for a node's data: `--max-memory` if given, otherwise about half of the heap or of
+ * the container.
+ * @throws ServeError if the requested limit exceeds both the memory of the machine or container, and the heap's
  */
-export function getMemoryLimit(requestedBytes: number | undefined, log: Log): number {
-  const maxBytes = getShare(getHeapBytes() - RECOVERY_BYTES);
-  if (requestedBytes === undefined) return findContainerShare(1) ?? maxBytes;
-  if (requestedBytes <= maxBytes) return requestedBytes;
-  const neededMegabytes = Math.ceil(
-    (requestedBytes / DATA_SHARE + BASE_HEAP_BYTES + RECOVERY_BYTES) / MEGABYTE,
-  );
-  const why = `--max-memory exceeds the ${formatMegabytes(maxBytes)} that the heap of Node allows: lower it, or set NODE_OPTIONS=--max-old-space-size=${neededMegabytes}`;
-  if (requestedBytes > getShare(getHeapStatistics().heap_size_limit)) throw new ServeError(why);
-  // The young generation may leave room for it, and a node that has run with this limit must start again.
+export function getMemoryLimit(
+  requestedBytes: number | undefined,
+  log: Log,
+  machineBytes = getMachineBytes(),
+): number {
+  if (requestedBytes === undefined) return findContainerShare(1) ?? getHeapShare();
+  const safeBytes = getDataShare(machineBytes);
+  if (requestedBytes <= safeBytes) return requestedBytes;
+  const why = `--max-memory is ${formatMegabytes(requestedBytes)}, but this machine or container has ${formatMegabytes(machineBytes)} of memory: lower it to ${Math.floor(safeBytes / MEGABYTE)}MB, or provide more memory`;
+  // A node that has run with this limit and a heap to match, perhaps on swap space, must start again.
+  if (requestedBytes > machineBytes && !fitsWholeHeap(requestedBytes)) throw new ServeError(why);
   log.warn({ why }, 'the node may run out of memory before it refuses writes');
   return requestedBytes;
 }
@@ -82,6 +77,7 @@ export function getMemoryLimit(requestedBytes: number | undefined, log: Log): nu
 export class MemoryLimit {
   readonly #node: LiveNode;
   readonly limitBytes: number;
+  readonly #maxBacklogBytes: number;
   readonly #log: Log;
   readonly #timer: NodeJS.Timeout;
   readonly #getPeerState = (peer: NodeId): MemoryState => this.#node.mesh.getPeerMemoryState(peer);
@@ -90,6 +86,7 @@ export class MemoryLimit {
   constructor(node: LiveNode, limitBytes: number, log: Log) {
     this.#node = node;
     this.limitBytes = limitBytes;
+    this.#maxBacklogBytes = BACKLOG_SHARE * Math.min(limitBytes, getHeapShare());
     this.#log = log;
     node.requestQueue.checkOperation = (operation) => this.#checkOperation(operation);
     node.mesh.filterMessage = (message) => {
@@ -104,6 +101,8 @@ export class MemoryLimit {
   /** A warning for the operator while writes are being refused; otherwise undefined. */
   get warning(): string | undefined {
     const memory = this.#node.core?.memory;
+    if (memory?.isHeapFull === true)
+      return `locks, hints and recent conditional writes of missing keys fill the ${formatMegabytes(getHeapShare())} that the heap allows them, so writes that add data are refused: release locks and wait a minute, or restart it with ${HEAP_CURE}${this.#formatAbsentOwners()}`;
     if (memory !== undefined && memory.state !== 'free')
       return `the data takes ${formatMegabytes(memory.usedBytes)} of the ${formatMegabytes(this.limitBytes)} allowed by --max-memory, so writes that add data are refused: delete keys, add nodes, or restart it with a higher limit${formatLiveShare(memory)}${this.#formatAbsentOwners()}`;
     if (this.#isBacklogFull)
@@ -116,7 +115,7 @@ export class MemoryLimit {
   }
 
   get #isBacklogFull(): boolean {
-    return (this.#node.core?.storageSize.unsyncedBytes ?? 0) >= BACKLOG_SHARE * this.limitBytes;
+    return (this.#node.core?.storageSize.unsyncedBytes ?? 0) >= this.#maxBacklogBytes;
   }
 
   #announceState(): void {
@@ -149,6 +148,15 @@ export class MemoryLimit {
       );
     const full = core.memory.findFullReplica(operation, this.#getPeerState);
     if (full === undefined) return;
+    const isOwn = full.replica === this.#node.id;
+    if (isOwn && core.memory.isHeapFull)
+      throw new Problem(
+        507,
+        'No memory left',
+        `node ${full.replica}, a replica of ${operation.key}, has no room left in its heap, which locks, hints and recent conditional writes of missing keys fill; nothing was changed: release locks and retry in a minute, or restart that node with ${HEAP_CURE}${this.#formatAbsentOwners()}`,
+      );
+    // A peer announces that it is full, but not why.
+    const otherCause = isOwn ? '' : `, or with ${HEAP_CURE} if its /ready names the heap`;
     const [purpose, deletion] =
       full.lacksRoomFor === 'value'
         ? ['', 'delete keys']
@@ -159,7 +167,7 @@ export class MemoryLimit {
     throw new Problem(
       507,
       'No memory left',
-      `node ${full.replica}, a replica of ${operation.key}, has no memory left${purpose}; nothing was changed: ${deletion}, add nodes, or restart that node with a higher --max-memory. A deleted key still takes some memory for at least ${TOMBSTONE_MINUTES} minutes, so deleting small values frees little at first${this.#formatAbsentOwners()}`,
+      `node ${full.replica}, a replica of ${operation.key}, has no memory left${purpose}; nothing was changed: ${deletion}, add nodes, or restart that node with a higher --max-memory${otherCause}. A deleted key still takes some memory for at least ${TOMBSTONE_MINUTES} minutes, so deleting small values frees little at first${this.#formatAbsentOwners()}`,
     );
   }
 

@@ -151,7 +151,7 @@ export const NODE_SETTINGS = {
   maxMemory: {
     type: SIZE_TYPE,
     defaultText: 'about half of the Node.js heap',
-    help: 'memory limit for data; writes that exceed it are refused',
+    help: 'memory limit for data, which may exceed the heap; more is refused',
   },
   otlpEndpoint: {
     type: textType('a URL, such as http://127.0.0.1:4318', /^https?:\/\/[^\s/]+(\/\S*)?$/),

@@ -5,6 +5,7 @@ import { ticks } from '../../base/model/time.ts';
 import { LAN, resolveSettings } from '../../store/node/profiles.ts';
 import type { Settings } from '../../store/node/settings.ts';
 import type { Configuration } from './configuration.ts';
+import { getHeapShare } from './runtime/heap-size.ts';
 import { parseBytes } from './size-types.ts';
 
 /** Ring tokens per real node, all of which have weight 1. It must be the same on all nodes. */
@@ -45,7 +46,8 @@ export function createCoreSettings(
   // On a LAN replicas answer quickly, so a read asks only a quorum at first, and the next replica after this.
   const nextReplicaTicks = ticks(Math.min(MAX_HEDGE_DELAY_MS, Math.floor(operationTimeoutMs / 2)));
   const maxLeaseMs = Math.floor((operationTimeoutMs * MAX_LEASE_PERCENT_OF_TIMEOUT) / 100);
-  return resolveSettings({
+  const heapBytes = Math.min(maxMemoryBytes, getHeapShare());
+  const settings = resolveSettings({
     profile: 'lan',
     settings: {
       replicas,
@@ -66,16 +68,21 @@ export function createCoreSettings(
       cachePrefetch: prefetch,
       cacheTtlTicks: ticks(cacheTtlMs),
       leaseTicks: ticks(Math.min(cacheTtlMs, maxLeaseMs)),
-      ...(capacity === undefined ? {} : createCapacitySettings(capacity, maxMemoryBytes)),
+      ...(capacity === undefined ? {} : createCapacitySettings(capacity, heapBytes)),
     },
   });
+  return {
+    ...settings,
+    cacheBytes: Math.min(settings.cacheBytes, getHeapShare()),
+    ...(heapBytes < maxMemoryBytes && { maxHeapBytes: heapBytes }),
+  };
 }
 
-function createCapacitySettings(capacity: string, maxMemoryBytes: number): Partial<Settings> {
+function createCapacitySettings(capacity: string, heapBytes: number): Partial<Settings> {
   return {
     ...parseCapacity(capacity),
     // Hints cannot be evicted.
-    hintBytes: Math.min(LAN.hintBytes, Math.floor(maxMemoryBytes / 8)),
+    hintBytes: Math.min(LAN.hintBytes, Math.floor(heapBytes / 8)),
     // A replica that does not see the reads of a key evicts it, and its floor then makes the key a miss.
     readAsksAll: true,
     queryAsksAll: true,

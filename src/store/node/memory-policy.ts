@@ -8,6 +8,8 @@
  * | `full`      | 95 %  | writes that add no key and enlarge no value; their lineages use the reserve      |
  * | `exhausted` | 110 % | only what cannot grow: reads, plain deletions, and plain overwrites              |
  *
+ * A node is also `exhausted` while its `HeapData` takes 110 % of `maxHeapBytes`.
+ *
  * Invariant: writes take the data past the end of the reserve only by the requests in progress, and by the lineages of
  * `UNSETTLED_TOMBSTONES` deletions. Cells can grow up to `CELL_SHARE`. Records that the cluster has already may go further:
  *
@@ -24,6 +26,7 @@ import { type Operation, writtenValue } from '../../base/model/operation.ts';
 import type { StoredRecord } from '../../base/model/record.ts';
 import type { CapacityLimit } from './cache/capacity-limit.ts';
 import { textBytes } from './durability/entry-size.ts';
+import { HeapData } from './heap-data.ts';
 import type { Message, SingleMessage } from './message.ts';
 import type { MemoryFigures } from './ownership/report-message.ts';
 import { isCell } from './replication/cell-records.ts';
@@ -43,7 +46,7 @@ export const RESERVE_SHARE = 1.1;
 const CELL_SHARE = 1.15;
 /** An owner gains keys before it may drop others. This leaves room for that, even at the end of the reserve. */
 const HANDOVER_SHARE = 1.25;
-/** The heap has twice the limit. Three owners that take over from a fourth at the end of their reserve reach 147 %. */
+/** By default, the memory has twice the limit. Three owners that take over from a fourth at the end of their reserve reach 147 %. */
 export const CEILING_SHARE = 1.5;
 /** With a small limit, the large values that were in flight when the nodes became full can exceed the ceiling. */
 const READ_BYTES = 16 * 1024 * 1024;
@@ -71,11 +74,17 @@ export class MemoryPolicy {
   readonly #parts: PolicyParts;
   readonly #settings: Settings;
   readonly #limitBytes: number;
+  readonly #heapData: HeapData | undefined;
 
   constructor(settings: Settings, parts: PolicyParts) {
     this.#parts = parts;
     this.#settings = settings;
     this.#limitBytes = settings.maxMemoryBytes ?? Infinity;
+    this.#heapData = settings.maxHeapBytes === undefined ? undefined : new HeapData(parts.store);
+  }
+
+  get isHeapFull(): boolean {
+    return (this.#heapData?.bytes ?? 0) >= RESERVE_SHARE * (this.#settings.maxHeapBytes ?? Infinity);
   }
 
   /** With a capacity, values make room for each other, and so do not count. */
@@ -92,7 +101,7 @@ export class MemoryPolicy {
 
   get state(): MemoryState {
     const share = this.usedBytes / this.#limitBytes;
-    if (share >= RESERVE_SHARE) return 'exhausted';
+    if (share >= RESERVE_SHARE || this.isHeapFull) return 'exhausted';
     return share >= FULL_SHARE ? 'full' : 'free';
   }
 

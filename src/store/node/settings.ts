@@ -146,6 +146,8 @@ export interface Settings extends CoreSettings, CacheSettings, Protections {
   readonly hintBytes: number;
   /** The limit for `StorageSize.bytes`; see `memory-policy.ts`. With a capacity, a replica evicts above it. */
   readonly maxMemoryBytes?: number;
+  /** The limit for the data that stays in the heap, if that is below `maxMemoryBytes`. Set by the server; see `heap-data.ts`. */
+  readonly maxHeapBytes?: number;
   /** The interval between batches of hints replayed to one owner, and the timeout of a batch. */
   readonly hintReplayTicks: Ticks;
   /** `snapshotGrowth` applies only to a log with more entries than this. 0 disables all snapshots. */

@@ -7,7 +7,7 @@ import type { SettingsOverrides } from '../../scenario/scenario.ts';
 import type { Settings } from '../node/settings.ts';
 
 /** The settings that a scenario may state. */
-export type StatedSetting = Exclude<keyof Settings, 'cellPrefix' | 'stretchesCycle'>;
+export type StatedSetting = Exclude<keyof Settings, 'cellPrefix' | 'maxHeapBytes' | 'stretchesCycle'>;
 
 declare module '../../scenario/scenario.ts' {
   interface SettingsOverrides extends Partial<Pick<Settings, StatedSetting>> {

@@ -2,29 +2,34 @@ import { join } from 'node:path';
 import test from 'ava';
 import { key, nodeId, requestId } from '../../../src/base/model/ids.ts';
 import { RESERVED_PREFIX } from '../../../src/base/model/reserved-keys.ts';
+import { getMemoryLimit } from '../../../src/cluster/server/memory-limit.ts';
 import { temporaryFolder } from '../../cli/application.ts';
 import { freePorts } from '../../free-ports.ts';
 import { until } from '../../until.ts';
 import { send } from './clients.ts';
-import { openLoneServer } from './lone-server.ts';
+import { createRecordingLog, openLoneServer } from './lone-server.ts';
 import { Running, TestCluster } from './running.ts';
 
+const MEGABYTE = 1024 * 1024;
 const VALUE = JSON.stringify({ value: 'x'.repeat(100_000) });
 
 /** Repeats writes that time out on a busy machine. */
-function put(url: string): ReturnType<typeof send> {
+function put(url: string, body = VALUE): ReturnType<typeof send> {
   return until(`an answer for ${url}`, async () => {
-    const answer = await send('PUT', url, VALUE);
+    const answer = await send('PUT', url, body);
     return answer.status === 503 ? undefined : answer;
   });
 }
 
 /** Writes keys until one is refused. */
-async function fill(address: string): Promise<{ written: readonly string[]; status: number; body: string }> {
+async function fill(
+  address: string,
+  value = VALUE,
+): Promise<{ written: readonly string[]; status: number; body: string }> {
   const written: string[] = [];
   for (;;) {
     const key = `k${written.length}`;
-    const { status, body } = await put(`http://${address}/kv/${key}`);
+    const { status, body } = await put(`http://${address}/kv/${key}`, value);
     if (status !== 200) return { written, status, body };
     written.push(key);
   }
@@ -158,18 +163,63 @@ test.serial('a node whose disk is stuck takes no more writes than it has memory 
   t.is(node.mesh.filterMessage(store), store);
 });
 
-test('a --max-memory that fits only with the young generation starts, with a warning', async (t) => {
+test('a node holds more data than its heap, and restarts with it', async (t) => {
   const address = `127.0.0.1:${await freePorts(1)}`;
-  const node = new Running(['serve', '--listen', address, '--storage', 'memory', '--max-memory', '90MB'], {
-    NODE_OPTIONS: '--max-old-space-size=80 --max-semi-space-size=64',
-  });
-  t.teardown(() => node.stop('SIGKILL'));
-  await node.says('listening');
-  t.regex(
-    node.output,
-    /--max-memory exceeds the 24 MB that the heap of Node allows.*--max-old-space-size=260/,
-  );
+  const args = ['serve', '--listen', address, '--replicas', '1', '--data', join(temporaryFolder(t), 'n1')];
+  const start = async () => {
+    const node = new Running([...args, '--max-memory', '80MB'], { NODE_OPTIONS: '--max-old-space-size=64' });
+    t.teardown(() => node.stop('SIGKILL'));
+    await node.says('listening');
+    return node;
+  };
+  const node = await start();
+  const { written, status, body } = await fill(address, JSON.stringify({ value: 'x'.repeat(1_000_000) }));
+  t.is(status, 507);
+  t.regex(body, /a higher --max-memory\./);
+  t.true(written.length * 1_000_000 > 64 * MEGABYTE);
+  await node.stop('SIGKILL');
+  await start();
+  for (const key of [written[0], written.at(-1)])
+    t.is((await send('GET', `http://${address}/kv/${key}`)).status, 200);
+  t.is((await put(`http://${address}/kv/new`)).status, 507);
 });
+
+const SMALL_HEAP = { drill: JSON.stringify({ settings: { maxHeapBytes: 20_000 } }) };
+
+test.serial('locks that fill the heap stop further ones, and can be released', async (t) => {
+  const { address } = await openLoneServer(t, SMALL_HEAP);
+  const url = (name: number) => `http://${address}/locks/${name}`;
+  const tokens: number[] = [];
+  for (;;) {
+    const { status, body } = await send('POST', url(tokens.length), '{"holder":"h","ttl_ms":600000}');
+    if (status !== 200) {
+      t.regex(`${status} ${body}`, /^507 .*no room left in its heap.*release locks.*--max-old-space-size/);
+      break;
+    }
+    t.true(tokens.push(JSON.parse(body).token) < 30);
+  }
+  t.regex(
+    (await send('GET', `http://${address}/ready`)).body,
+    /that the heap allows them.*--max-old-space-size/,
+  );
+  for (const [name, token] of tokens.entries())
+    t.is((await send('DELETE', `${url(name)}?token=${token}`)).status, 200);
+});
+
+test.serial(
+  'promises for missing keys count toward the heap with their keys, and values do not',
+  async (t) => {
+    const { address } = await openLoneServer(t, SMALL_HEAP);
+    t.is((await send('PUT', `http://${address}/kv/large`, VALUE)).status, 200);
+    const update = (index: number) =>
+      send('PUT', `http://${address}/kv/${'k'.repeat(900)}${index}`, '{"value":1}', { 'if-match': '*' });
+    let count = 0;
+    while (count < 100 && (await update(count)).status === 404) count += 1;
+    t.is(count, 19);
+    t.regex((await update(count)).body, /no room left in its heap/);
+    t.is((await send('DELETE', `http://${address}/kv/large`)).status, 200);
+  },
+);
 
 test('a node with a small heap refuses a megabyte of nested lists', async (t) => {
   const address = `127.0.0.1:${await freePorts(1)}`;
@@ -185,10 +235,28 @@ test('a node with a small heap refuses a megabyte of nested lists', async (t) =>
   }
 });
 
-test('a --max-memory beyond the heap of Node is refused with what to do', async (t) => {
+test('a --max-memory beyond the memory of the machine is refused with what to do', async (t) => {
   const node = new Running(['serve', '--max-memory', '9000GB']);
   t.is(await node.ended, 3);
-  t.regex(node.output, /--max-memory exceeds the \d+ MB .*NODE_OPTIONS=--max-old-space-size=\d+/);
+  t.regex(
+    node.output,
+    /--max-memory is 9216000 MB, but this machine or container has \d+ MB of memory: lower it to \d+MB/,
+  );
+});
+
+test('a --max-memory above half of the memory gets a warning, and so does one beyond it that fits the heap', (t) => {
+  const countWarnings = (limitMegabytes: number, machineMegabytes: number): number => {
+    const log = createRecordingLog();
+    t.is(
+      getMemoryLimit(limitMegabytes * MEGABYTE, log, machineMegabytes * MEGABYTE),
+      limitMegabytes * MEGABYTE,
+    );
+    return log.lines.length;
+  };
+  t.deepEqual(
+    [countWarnings(400_000, 1_000_000), countWarnings(600_000, 1_000_000), countWarnings(90, 80)],
+    [0, 1, 1],
+  );
 });
 
 test.serial(

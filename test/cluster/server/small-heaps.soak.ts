@@ -1,6 +1,11 @@
-/** Real nodes with heaps of 96 MB do what a 507 advises: they delete all keys. Small values are the worst case. */
+/**
+ * Real nodes with heaps of 96 MB do what a 507 advises: they delete all keys. Small values are the worst case. Records
+ * lie outside the heap, so a node that stays up proves nothing about them: its resident memory does.
+ */
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'ava';
+import { LogFileEngine } from '../../../src/cluster/server/storage/log-files.ts';
 import { application, temporaryFolder } from '../../cli/application.ts';
 import { buildReleased, RELEASED_VERSION } from '../../cli/build-released.ts';
 import { freePorts } from '../../free-ports.ts';
@@ -9,8 +14,17 @@ import { send } from './clients.ts';
 import { Running } from './running.ts';
 
 const CLIENT_COUNT = 64;
+const MEGABYTE = 1024 * 1024;
+/** The heap of 96 MB, its young generation, and Node itself. */
+const BASE_BYTES = 300 * MEGABYTE;
 
-async function openNodes(t, count: number) {
+/** Is 0 on systems without `/proc`. */
+function readPeakBytes({ process: { pid } }: Running): number {
+  if (process.platform !== 'linux') return 0;
+  return 1024 * Number(/^VmHWM:\s*(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]);
+}
+
+async function openNodes(t, count: number, moreFlags: readonly string[] = []) {
   const folder = temporaryFolder(t);
   const port = await freePorts(count);
   const addresses = Array.from({ length: count }, (_, index) => `127.0.0.1:${port + index}`);
@@ -27,7 +41,7 @@ async function openNodes(t, count: number) {
       const flags = ['--listen', address, '--data', join(folder, `n${index}`), '--replicas', `${count}`];
       const seeds = index === 0 ? ['--expect-nodes', `${count}`] : ['--join', addresses[0]];
       const node = new Running(
-        [program, 'serve', ...flags, ...seeds],
+        [program, 'serve', ...flags, ...seeds, ...moreFlags],
         { NODE_OPTIONS: `--max-old-space-size=${heapMegabytes}` },
         process.execPath,
       );
@@ -58,7 +72,7 @@ async function openNodes(t, count: number) {
       if (status === 200 && JSON.parse(body).deleted === 0) return true;
     }
   };
-  return { start, fill, deleteAll, request, readMetric };
+  return { folder, addresses, start, fill, deleteAll, request, readMetric };
 }
 
 test.serial('three full nodes delete all keys, restart, and are filled again', async (t) => {
@@ -69,6 +83,7 @@ test.serial('three full nodes delete all keys, restart, and are filled again', a
   t.true(await deleteAll());
   const deleted = await readMetric('data_bytes');
   t.true(deleted <= 1.1 * limit);
+  for (const node of nodes) t.true(readPeakBytes(node) < BASE_BYTES + limit, `${readPeakBytes(node)} bytes`);
   t.deepEqual(
     nodes.map(({ process }) => process.exitCode ?? process.signalCode),
     [null, null, null],
@@ -102,3 +117,59 @@ test.serial(
     t.true((await readMetric('keys')) >= keyCount);
   },
 );
+
+test.serial(
+  'a node starts with a million keys, compacts a log that has each three times, and restarts',
+  async (t) => {
+    const keyCount = 1_000_000;
+    const { folder, start, request, readMetric } = await openNodes(t, 1, ['--max-memory', '1GB']);
+    await (await start())[0].stop('SIGTERM');
+    const engine = new LogFileEngine(join(folder, 'n0'));
+    const { nextIndex } = await engine.recover();
+    for (let first = 0; first < 3 * keyCount; first += 1_000) {
+      const version = { counter: Date.now() - 600_000 + first / 1_000, writer: 1, incarnation: 1 };
+      const value = JSON.stringify('v'.repeat(100));
+      const entries = Array.from({ length: 1_000 }, (_, index) => ({
+        kind: 'put',
+        record: { key: `k${(first + index) % keyCount}`, version, value },
+      }));
+      await engine.write(nextIndex + first, entries);
+    }
+    await engine.close();
+    const [node] = await start();
+    await until('a snapshot', async () => {
+      t.is((await request('PUT', '/kv/k1', '{"value":1}')).status, 200);
+      return (await request('GET', '/metrics')).body.includes('log-shortened') || undefined;
+    });
+    t.true(
+      readPeakBytes(node) < BASE_BYTES + (await readMetric('data_bytes')),
+      `${readPeakBytes(node)} bytes`,
+    );
+    await node.stop('SIGKILL');
+    await start();
+    t.is(await readMetric('keys'), keyCount);
+    t.is((await request('GET', `/kv/k${keyCount - 1}`)).status, 200);
+  },
+);
+
+for (const [name, method, path, body, headers] of [
+  ['held locks', 'POST', '/locks/', '{"holder":"h","ttl_ms":3600000}', {}],
+  ['refused updates', 'PUT', `/kv/${'k'.repeat(1_000)}`, '{"value":1}', { 'if-match': '*' }],
+] as const)
+  test.serial(`with a limit far above the heap, ${name} end in a 507 that names the heap`, async (t) => {
+    // The long timeout keeps the promises for 50 seconds.
+    const flags = ['--max-memory', '1GB', '--operation-timeout-ms', '10000'];
+    const { start, request, addresses } = await openNodes(t, 1, flags);
+    await start();
+    let count = 0;
+    const fill = async () => {
+      for (;;) {
+        const reply = await send(method, `http://${addresses[0]}${path}${count++}`, body, headers);
+        if (reply.status === 507 || reply.status === 0) return reply.body;
+      }
+    };
+    for (const reply of await Promise.all(Array.from({ length: CLIENT_COUNT }, fill)))
+      t.regex(reply, /no room left in its heap/);
+    t.log(`${count} requests`);
+    t.is((await request('GET', '/kv/missing')).status, 404);
+  });

@@ -11,6 +11,8 @@ import { getLeaseWaitTicks, tracksCopies } from './cache-settings.ts';
 
 /** How many times an unanswered revocation is sent per lease duration. */
 const REVOKES_PER_LEASE = 4;
+/** The estimated memory for a key of the directory, if that key is long. */
+const KEY_BYTES = 1_000;
 /** The directory is not swept for expired copies until it has this many keys. */
 const MIN_SWEEP_SIZE = 256;
 
@@ -42,6 +44,7 @@ export class CopyDirectory {
   readonly #holders = new Map<Key, Map<NodeId, Tick>>();
   readonly #revocations = new Map<Key, Revocation>();
   #nextSweepSize = MIN_SWEEP_SIZE;
+  #sweptAt = 0 as Tick;
 
   constructor(options: {
     readonly settings: Settings;
@@ -72,6 +75,7 @@ export class CopyDirectory {
     if (!isRecordStable || this.#revocations.has(key)) return false;
     const isLease = cacheCoherence === 'lease';
     this.#removeExpired(now);
+    if (this.#isFull && !this.#holders.has(key)) return false;
     const holders = this.#holders.get(key) ?? new Map<NodeId, Tick>();
     holders.set(holder, isLease ? this.#endOfLease(now) : ((now + cacheTtlTicks) as Tick));
     this.#holders.set(key, holders);
@@ -161,8 +165,14 @@ export class CopyDirectory {
   }
 
   /** Removes keys whose copies have all expired. Runs only when the map has doubled, to amortize the cost. */
+  get #isFull(): boolean {
+    return this.#holders.size * KEY_BYTES >= (this.#settings.maxHeapBytes ?? Infinity);
+  }
+
   #removeExpired(now: Tick): void {
-    if (this.#holders.size < this.#nextSweepSize) return;
+    const isDue = this.#isFull && now > this.#sweptAt + this.#settings.cacheTtlTicks;
+    if (this.#holders.size < this.#nextSweepSize && !isDue) return;
+    this.#sweptAt = now;
     for (const [key, holders] of this.#holders)
       if ([...holders.values()].every((expiresAt) => expiresAt <= now)) this.#holders.delete(key);
     this.#nextSweepSize = Math.max(MIN_SWEEP_SIZE, 2 * this.#holders.size);

@@ -1,4 +1,5 @@
 import { assert } from '../../../base/lib/assert.ts';
+import { Queue } from '../../../base/lib/queue.ts';
 import type { Key } from '../../../base/model/ids.ts';
 import type { Acknowledgement } from '../core/replica/record-log.ts';
 import { RecordLog } from '../core/replica/record-log.ts';
@@ -46,10 +47,14 @@ export class WriteAheadLog extends RecordLog<Message, Note, LogEntry> {
    * acknowledgement itself later. Cache leases use it to delay replies.
    */
   interceptAcknowledgement: ((acknowledgement: NodeAcknowledgement) => boolean) | undefined;
+  /** Called after each `append`. */
+  onAppended: ((entry: LogEntry) => void) | undefined;
   readonly #settings: LogSettings;
   /** Acknowledgements that will be sent together; undefined outside a batch. */
   #batch: NodeAcknowledgement[] | undefined;
   #unsyncedBytes = 0;
+  /** The sizes of the values in replies that wait for the entry at `index`. Each is a copy of the stored one. */
+  readonly #waitingValues = new Queue<{ readonly index: number; readonly bytes: number }>();
   /** The number of durable entries on disk, including those in the snapshot. */
   #entryCount: number;
   /** The part of `state.appliedBytes` that snapshots have freed, including the one being written. */
@@ -69,7 +74,7 @@ export class WriteAheadLog extends RecordLog<Message, Note, LogEntry> {
     this.#entryCount = entryCount;
   }
 
-  /** The estimated memory used by entries that are not durable yet. Grows while the disk is full or slow. */
+  /** The estimated memory used by entries that are not durable yet, and by the replies behind them. Grows while the disk is full or slow. */
   get unsyncedBytes(): number {
     return this.#unsyncedBytes;
   }
@@ -77,12 +82,21 @@ export class WriteAheadLog extends RecordLog<Message, Note, LogEntry> {
   override append(entry: LogEntry, effects: Effects, onDurable?: () => void): void {
     this.#unsyncedBytes += estimateBytes(entry);
     super.append(entry, effects, onDurable);
+    this.onAppended?.(entry);
   }
 
   override sendWhenDurable(acknowledgement: NodeAcknowledgement, effects: Effects): void {
+    this.#countWaitingValue(acknowledgement.message);
     if (this.#batch !== undefined) this.#batch.push(acknowledgement);
     else if (this.#settings.acknowledgeDurable) super.sendWhenDurable(acknowledgement, effects);
     else this.sendWithoutSync(acknowledgement, effects);
+  }
+
+  #countWaitingValue(message: Message): void {
+    const bytes = message.kind === 'promised' ? (message.record?.value?.length ?? 0) : 0;
+    if (bytes === 0 || this.durableLength === this.nextIndex) return;
+    this.#waitingValues.push({ index: this.nextIndex - 1, bytes });
+    this.#unsyncedBytes += bytes;
   }
 
   /** Collects acknowledgements until `endBatch`, which sends each receiver one message. */
@@ -111,6 +125,8 @@ export class WriteAheadLog extends RecordLog<Message, Note, LogEntry> {
 
   override markDurable(index: number, effects: Effects): void {
     super.markDurable(index, effects);
+    const waiting = this.#waitingValues;
+    while ((waiting.first?.index ?? Infinity) <= index) this.#unsyncedBytes -= waiting.shift()?.bytes ?? 0;
     this.#snapshotIfLong(effects);
   }
 

@@ -3,15 +3,18 @@ import type { Tick } from '../../../base/model/time.ts';
 import type { KeyVersion, Version } from '../../../base/model/version.ts';
 import { listVersions } from '../../../base/model/version.ts';
 import type { KeySweep } from '../core/stabilizer/key-sweep.ts';
-import type { OfferPlan } from '../core/stabilizer/plan-offers.ts';
+import { hasTargets, type OfferPlan } from '../core/stabilizer/plan-offers.ts';
 import { Stabilizer } from '../core/stabilizer/stabilizer.ts';
 import type { Effects } from '../effect.ts';
+import { estimateUnusedPromiseBytes } from '../replication/memory-estimate.ts';
 import type { RecordStore } from '../replication/record-store.ts';
 import type { RingView } from '../ring/ring-view.ts';
 import type { Settings } from '../settings.ts';
 
 /** From this fraction of its memory limit, a node keeps no surplus copy for the sake of a replica that is down. */
 const SURPLUS_SHARE = 0.5;
+/** From this fraction of `maxHeapBytes`, promises without a record hold a sweep up. */
+const PROMISE_SHARE = 0.5;
 
 /**
  * The core's `Stabilizer`, which also hands records over while a ring change is pending. Its offers then carry "promises":
@@ -21,10 +24,12 @@ export class Handover extends Stabilizer {
   declare protected readonly view: RingView;
   declare protected readonly store: RecordStore;
   readonly #limitBytes: number | undefined;
+  readonly #maxPromiseBytes: number;
 
   constructor(self: NodeId, settings: Settings, view: RingView, store: RecordStore) {
     super(self, settings, view, store);
     this.#limitBytes = settings.agreedRing ? settings.maxMemoryBytes : undefined;
+    this.#maxPromiseBytes = PROMISE_SHARE * (settings.maxHeapBytes ?? Infinity);
   }
 
   /** Whether there are no open offers and no ring change left to plan for. */
@@ -80,15 +85,25 @@ export class Handover extends Stabilizer {
   }
 
   override onTimer(now: Tick, effects: Effects): void {
-    if (this.view.epoch?.paused !== true) return super.onTimer(now, effects);
+    if (this.view.epoch?.paused !== true && !this.#awaitsRetirement) return super.onTimer(now, effects);
     // No records move while an operator has paused the ring change.
     this.isScheduled = false;
     this.schedule(effects);
   }
 
+  /**
+   * A surplus record that is dropped leaves its promise in the heap until `PromiseRetirement` frees it. That waits for
+   * a pending ring change, which therefore must not wait for it.
+   */
+  get #awaitsRetirement(): boolean {
+    if (this.sweep?.cursor === undefined || this.view.epoch?.target !== undefined) return false;
+    return estimateUnusedPromiseBytes(this.store.log.state) >= this.#maxPromiseBytes;
+  }
+
   /** Only current replicas hand over a promise without a record. Other nodes may have a stale one. */
   protected override listPlans(sweep: KeySweep, key: Key): readonly OfferPlan[] {
-    if (this.store.getNewest(key) !== undefined) return super.listPlans(sweep, key);
+    const plans = super.listPlans(sweep, key);
+    if (!hasTargets(plans) || this.store.getNewest(key) !== undefined) return plans;
     return this.view.getCurrentReplicas(key).includes(this.self) ? this.#planHandover(key) : [];
   }
 

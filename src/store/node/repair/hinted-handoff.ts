@@ -5,6 +5,7 @@ import { compareVersion, type KeyVersion, type Version } from '../../../base/mod
 import { hasCapacity } from '../cache/cache-settings.ts';
 import type { WriteAheadLog } from '../durability/write-ahead-log.ts';
 import type { Effects } from '../effect.ts';
+import { getHeapLimit } from '../heap-data.ts';
 import type { Message } from '../message.ts';
 import { estimateHintBytes } from '../replication/memory-estimate.ts';
 import type { RingView } from '../ring/ring-view.ts';
@@ -14,8 +15,8 @@ import { type Hint, sizeOfHint } from './hint-store.ts';
 
 const MAX_BATCH_SIZE = 256;
 /**
- * An owner may stay absent for long, and its hints should stop no write. So they take at most this fraction of the memory
- * limit, and none is added from `CROWDED_SHARE` on.
+ * An owner may stay absent for long, and its hints should stop no write. So they take at most this fraction of
+ * `getHeapLimit`, and none is added from `CROWDED_SHARE` of the memory limit on.
  */
 const HINT_SHARE = 1 / 16;
 const CROWDED_SHARE = 0.8;
@@ -89,12 +90,13 @@ export class HintedHandoff {
   }
 
   get #lacksMemory(): boolean {
-    const { maxMemoryBytes } = this.#settings;
+    const { maxMemoryBytes, maxHeapBytes = Infinity } = this.#settings;
     const { state } = this.#log;
-    // With a capacity, values make room for a hint.
-    if (maxMemoryBytes === undefined || hasCapacity(this.#settings)) return false;
+    if (maxMemoryBytes === undefined) return false;
+    // With a capacity, values make room for a hint, but not in the heap.
+    if (hasCapacity(this.#settings)) return estimateHintBytes(state.hints) >= maxHeapBytes;
     return (
-      estimateHintBytes(state.hints) >= HINT_SHARE * maxMemoryBytes ||
+      estimateHintBytes(state.hints) >= HINT_SHARE * getHeapLimit(this.#settings) ||
       state.getMemoryBytes() >= CROWDED_SHARE * maxMemoryBytes
     );
   }
