@@ -85,3 +85,27 @@ test('a replica with known losses reports its other keys and names the lost ones
   });
   t.deepEqual(answers([lost('fig'), lost(undefined)]), []);
 });
+
+test('pages end after a bounded search, and together list every shared key', (t) => {
+  const members = Array.from(
+    { length: 99 },
+    (_, index): LogEntry => ({ ...LOG[0], member: nodeId(index + 2) }),
+  );
+  const keys = Array.from({ length: 10_000 }, (_, index) => key(`k${index}`));
+  const node = createNode([
+    ...members,
+    ...keys.map((name) => ({ kind: 'put', record: { ...record(2), key: name } })),
+  ]);
+  const pages: Message[] = [];
+  do {
+    const effects = [...node.receive(2, { ...RECALL, after: pages.at(-1)?.upTo }), ...node.syncDisk()];
+    pages.push(sends(effects)[0].message);
+  } while (pages.at(-1).upTo !== undefined);
+  const shared = keys.filter((name) => node.node.getReplicas(name).includes(nodeId(2))).sort();
+  t.true(shared.length > 0 && shared.length < 512);
+  t.is(pages.length, 3);
+  t.deepEqual(
+    pages.flatMap(({ entries }) => entries.map((entry) => entry.key)),
+    shared,
+  );
+});
