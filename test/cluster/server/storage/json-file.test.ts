@@ -5,7 +5,7 @@ import { JsonFileEngine } from '../../../../src/cluster/server/storage/json-file
 import { temporaryFolder } from '../../../cli/application.ts';
 import { readLog } from './read-log.ts';
 
-const VERSION = { counter: 7, node: 1 };
+const VERSION = { counter: 7, writer: 1, incarnation: 1 };
 const EPOCH = { number: 2, owners: [{ node: 1, seat: 0, since: 1 }] };
 const RECORD = { key: 'k', value: '1', version: VERSION };
 
