@@ -102,6 +102,30 @@ test.serial('three full nodes delete all keys, restart, and are filled again', a
 });
 
 test.serial(
+  `a folder that ${RELEASED_VERSION} has filled serves, and fits again after a rollback`,
+  async (t) => {
+    const { start, fill, request, readMetric } = await openNodes(t, 1);
+    const sizes = new Set<string>();
+    for (const program of [buildReleased(), application, buildReleased()]) {
+      const [node] = await start(program);
+      if (sizes.size === 0) await fill('k');
+      sizes.add(`${await readMetric('data_bytes')} of ${await readMetric('data_limit_bytes')}`);
+      const replies = [
+        await request('GET', '/kv/k0'),
+        await request('PUT', '/kv/k0', '{"value":2}'),
+        await request('PUT', '/kv/new', '{"value":1}'),
+      ];
+      t.deepEqual(
+        replies.map(({ status }) => status),
+        [200, 200, 507],
+      );
+      await node.stop('SIGKILL');
+    }
+    t.is(sizes.size, 1, [...sizes].join());
+  },
+);
+
+test.serial(
   `a folder opens whose node of ${RELEASED_VERSION} has run out of memory while deleting`,
   async (t) => {
     const { start, fill, deleteAll, readMetric } = await openNodes(t, 1);
