@@ -1,6 +1,8 @@
+import { hashText } from '../lib/hash.ts';
 import { isReserved, RESERVED_PREFIX } from '../model/reserved-keys.ts';
 import type { Row } from './column.ts';
 import { Packer, Unpacker } from './packer.ts';
+import { RowFinder } from './row-finder.ts';
 import { RowStorage } from './row-storage.ts';
 import { type Place, SortedRows } from './sorted-rows.ts';
 import { countCommonUnits, getTextHint } from './text-hint.ts';
@@ -19,9 +21,9 @@ const unpacker = new Unpacker();
 
 /**
  * A map from texts, in their code-unit order, whose keys and values lie outside the heap. Values are copied in and
- * out, so never compare them by identity. It has no hash table, so no choice of keys can make it slow.
+ * out, so never compare them by identity.
  *
- * A row holds whether its key begins with the long `RESERVED_PREFIX`, the rest of the key, and the value.
+ * A row holds its mark, whether its key begins with the long `RESERVED_PREFIX`, the rest of the key, and the value.
  */
 export class PackedMap<K extends string, V> {
   /** Only for reading. */
@@ -34,12 +36,15 @@ export class PackedMap<K extends string, V> {
   });
   readonly #packing: Packing<K, V>;
   #storage = new RowStorage();
+  #finder = new RowFinder();
   #size = 0;
-  /** The last search, since a key is often used several times in a row. */
-  #lastKey: string | undefined;
-  #lastPlace: Place = 0;
+  /** The last lookup, since a key is often used several times in a row. */
+  #lastKey = '';
+  #isLastValid = false;
+  #lastPlace: Place | undefined;
   #lastRow: Row | undefined;
   #lastValue: V | undefined;
+  readonly #hasLastKey = (row: Row): boolean => this.#compareKey(row, this.#lastKey) === 0;
 
   constructor(packing: Packing<K, V>) {
     this.#packing = packing;
@@ -56,8 +61,20 @@ export class PackedMap<K extends string, V> {
 
   findRow(key: K): Row | undefined {
     if (this.#size === 0) return undefined;
-    this.#search(key);
-    return this.#lastRow;
+    if (this.#isLastValid && key === this.#lastKey) return this.#lastRow;
+    const hash = hashKey(key);
+    this.#lastKey = key;
+    this.#isLastValid = true;
+    this.#lastPlace = undefined;
+    this.#lastValue = undefined;
+    this.#lastRow = this.#finder.find(hash, this.#hasLastKey);
+    if (this.#lastRow !== undefined) return this.#lastRow;
+    this.#lastPlace = this.order.search(key);
+    const row = this.order.getRow(this.#lastPlace);
+    if (row === undefined || !this.#hasLastKey(row)) return undefined;
+    this.#finder.add(hash, row);
+    this.#lastRow = row;
+    return row;
   }
 
   has(key: K): boolean {
@@ -73,22 +90,24 @@ export class PackedMap<K extends string, V> {
 
   set(key: K, value: V): Row {
     const hasPrefix = isReserved(key);
+    const isMarked = this.#packing.isMarked?.(value) ?? false;
     packer.length = 0;
+    packer.flag(isMarked);
     packer.flag(hasPrefix);
     packer.comparableText(hasPrefix ? key.slice(RESERVED_PREFIX.length) : key);
     this.#packing.pack(packer, value);
-    const isMarked = this.#packing.isMarked?.(value) ?? false;
-    const place = this.#search(key);
+    const oldRow = this.findRow(key);
     this.#lastValue = undefined;
-    if (this.#lastRow !== undefined) {
-      this.#storage.replace(this.#lastRow, packer);
-      this.order.mark(place, isMarked);
-      return this.#lastRow;
+    if (oldRow !== undefined) {
+      if (this.#open(oldRow) !== isMarked) this.order.mark(this.#findPlace(key), isMarked);
+      this.#storage.replace(oldRow, packer);
+      return oldRow;
     }
     const row = this.#storage.add(packer);
-    this.order.insert(place, key, row, isMarked);
+    this.order.insert(this.#findPlace(key), key, row, isMarked);
+    this.#finder.add(hashKey(key), row);
     this.#size += 1;
-    this.#lastKey = undefined;
+    this.#isLastValid = false;
     return row;
   }
 
@@ -96,22 +115,24 @@ export class PackedMap<K extends string, V> {
   delete(key: K): Row | undefined {
     const row = this.findRow(key);
     if (row === undefined) return undefined;
-    this.order.remove(this.#lastPlace);
+    this.order.remove(this.#findPlace(key));
+    this.#finder.delete(hashKey(key), row);
     this.#storage.delete(row);
     this.#size -= 1;
-    this.#lastKey = undefined;
+    this.#isLastValid = false;
     return row;
   }
 
   clear(): void {
     this.order.clear();
     this.#storage = new RowStorage();
+    this.#finder = new RowFinder();
     this.#size = 0;
-    this.#lastKey = undefined;
+    this.#isLastValid = false;
   }
 
   getKeyAt(row: Row): K {
-    this.#storage.open(row, unpacker);
+    this.#open(row);
     return (unpacker.flag() ? RESERVED_PREFIX + unpacker.text() : unpacker.text()) as K;
   }
 
@@ -154,7 +175,7 @@ export class PackedMap<K extends string, V> {
 
   /** Yields the rows whose keys are at or after `start`, in their order. No key may come or go meanwhile. */
   rowsFrom(start: string, which: 'all' | 'marked' = 'all'): Iterable<Row> {
-    return this.order.walk(this.#search(start), 1, which);
+    return this.order.walk(this.order.search(start), 1, which);
   }
 
   /** Like `rowsFrom`, but descends through the keys for which `isBelow` holds. It must hold up to some key. */
@@ -169,27 +190,31 @@ export class PackedMap<K extends string, V> {
 
   /** Returns an unpacker at the value of a row, for reading only its start. */
   protected openValue(row: Row): Unpacker {
-    this.#storage.open(row, unpacker);
+    this.#open(row);
     unpacker.flag();
     unpacker.skipText();
     return unpacker;
   }
 
-  /** Returns the place of a key, and sets `#lastRow`. */
-  #search(key: string): Place {
-    if (key === this.#lastKey) return this.#lastPlace;
-    this.#lastKey = key;
-    this.#lastPlace = this.order.search(key);
-    const row = this.order.getRow(this.#lastPlace);
-    this.#lastRow = row !== undefined && this.#compareKey(row, key) === 0 ? row : undefined;
-    this.#lastValue = undefined;
-    return this.#lastPlace;
+  /** Moves the unpacker to the key of a row. Returns the row's mark. */
+  #open(row: Row): boolean {
+    this.#storage.open(row, unpacker);
+    return unpacker.flag();
+  }
+
+  /** Only after `findRow(key)`. */
+  #findPlace(key: K): Place {
+    return (this.#isLastValid ? this.#lastPlace : undefined) ?? this.order.search(key);
   }
 
   #compareKey(row: Row, key: string): number {
     const prefixFlag = Number(isReserved(key));
-    this.#storage.open(row, unpacker);
+    this.#open(row);
     // No key sorts after those with the prefix.
     return unpacker.number() - prefixFlag || unpacker.compareText(key, prefixFlag * RESERVED_PREFIX.length);
   }
+}
+
+function hashKey(key: string): number {
+  return hashText(isReserved(key) ? key.slice(RESERVED_PREFIX.length) : key, 0);
 }

@@ -1,11 +1,13 @@
 import { deepStrictEqual } from 'node:assert';
 import test from 'ava';
 import * as fc from 'fast-check';
+import { hashText } from '../../../src/base/lib/hash.ts';
 import { compareText } from '../../../src/base/lib/order.ts';
 import { type Key, key, nodeId } from '../../../src/base/model/ids.ts';
 import type { StoredRecord } from '../../../src/base/model/record.ts';
 import { RESERVED_PREFIX } from '../../../src/base/model/reserved-keys.ts';
 import { PackedRecords } from '../../../src/base/packed/packed-records.ts';
+import { RowFinder } from '../../../src/base/packed/row-finder.ts';
 import { RowStorage } from '../../../src/base/packed/row-storage.ts';
 
 /** With both halves of a surrogate pair, a byte order mark, and the edges of each encoding. */
@@ -138,7 +140,7 @@ test('memory that deletions free serves values of other sizes', (t) => {
   t.true(Math.max(...table.rows()) < TOTAL_BYTES / 700 + 500);
 });
 
-test('a search reads few rows, and a walk over the values no tombstone', (t) => {
+test('a walk over the values searches few rows, and reads no tombstone', (t) => {
   const table = new PackedRecords();
   const name = (nth: number) => `queue/a long common start/${100_000 + nth}`;
   for (let nth = 0; nth <= 5_000; nth += 1)
@@ -153,4 +155,32 @@ test('a search reads few rows, and a walk over the values no tombstone', (t) => 
   RowStorage.prototype.open = open;
   t.deepEqual(found, [true, 5_000]);
   t.true(openCount <= 6, `${openCount}`);
+});
+
+test('the finder has nearly all rows, and leaves out only those of a crowded bucket', (t) => {
+  const rows = Array.from({ length: 5_000 }, (_, row) => row);
+  const countFound = (getHash: (row: number) => number): number => {
+    const finder = new RowFinder();
+    for (const row of rows) finder.add(getHash(row), row);
+    for (const row of rows) if (row % 5 === 0) finder.delete(getHash(row), row);
+    const found = rows.filter((row) => finder.find(getHash(row), (other) => other === row) === row);
+    t.true(found.every((row) => row % 5 > 0));
+    return found.length;
+  };
+  t.true(countFound((row) => hashText(`${row}`, 0)) > 3_800);
+  t.is(
+    countFound(() => -1),
+    6,
+  );
+});
+
+test('keys with one hash are all found', (t) => {
+  // A key of the reserved prefix has the hash of its rest.
+  const names = ['', 'a'].flatMap((name) => [name, RESERVED_PREFIX + name]).map(key);
+  const table = new PackedRecords();
+  for (const [index, name] of names.entries()) table.set(name, createRecord(name, `${index}`));
+  t.deepEqual(
+    names.map((name) => table.get(name)?.value),
+    ['0', '1', '2', '3'],
+  );
 });
