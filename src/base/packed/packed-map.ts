@@ -15,6 +15,9 @@ export interface Packing<K, V> {
   readonly isMarked?: (value: V) => boolean;
 }
 
+/** A smaller map stays in the processor's cache, and is searched faster than a key is hashed. */
+const MIN_HASHED_SIZE = 256;
+
 /** All maps share these, since no call of a map runs within another. */
 const packer = new Packer();
 const unpacker = new Unpacker();
@@ -62,17 +65,17 @@ export class PackedMap<K extends string, V> {
   findRow(key: K): Row | undefined {
     if (this.#size === 0) return undefined;
     if (this.#isLastValid && key === this.#lastKey) return this.#lastRow;
-    const hash = hashKey(key);
+    const hash = this.#size < MIN_HASHED_SIZE ? undefined : hashKey(key);
     this.#lastKey = key;
     this.#isLastValid = true;
     this.#lastPlace = undefined;
     this.#lastValue = undefined;
-    this.#lastRow = this.#finder.find(hash, this.#hasLastKey);
+    this.#lastRow = hash === undefined ? undefined : this.#finder.find(hash, this.#hasLastKey);
     if (this.#lastRow !== undefined) return this.#lastRow;
     this.#lastPlace = this.order.search(key);
     const row = this.order.getRow(this.#lastPlace);
     if (row === undefined || !this.#hasLastKey(row)) return undefined;
-    this.#finder.add(hash, row);
+    if (hash !== undefined) this.#finder.add(hash, row);
     this.#lastRow = row;
     return row;
   }
@@ -105,7 +108,7 @@ export class PackedMap<K extends string, V> {
     }
     const row = this.#storage.add(packer);
     this.order.insert(this.#findPlace(key), key, row, isMarked);
-    this.#finder.add(hashKey(key), row);
+    if (this.#size >= MIN_HASHED_SIZE) this.#finder.add(hashKey(key), row);
     this.#size += 1;
     this.#isLastValid = false;
     return row;

@@ -115,7 +115,8 @@ export class Unpacker {
 
   text(): string {
     const head = this.number();
-    const [length, start] = [head >>> 2, this.position];
+    const length = head >>> 2;
+    const start = this.position;
     this.position += countBytes(head);
     if ((head & 3) === UTF_8) return decoder.decode(this.bytes.subarray(start, start + length));
     let text = '';
@@ -137,7 +138,8 @@ export class Unpacker {
   compareText(other: string, start: number): number {
     const head = this.number();
     const { bytes, position } = this;
-    const [length, otherLength] = [head >>> 2, other.length - start];
+    const length = head >>> 2;
+    const otherLength = other.length - start;
     for (let index = 0; index < length && index < otherLength; index += 1) {
       const difference = readUnit(bytes, position, head, index) - other.charCodeAt(start + index);
       if (difference !== 0) return difference;

@@ -72,7 +72,8 @@ export class RankedRows {
     const order = this.#order;
     let rows = order.walk(order.find(isBefore), 1, 'all');
     for (let row = rows.next().value; row !== undefined; row = rows.next().value) {
-      const [rank, { changeCount }] = [this.#ranks.get(row), order];
+      const rank = this.#ranks.get(row);
+      const { changeCount } = order;
       yield row;
       if (order.changeCount !== changeCount)
         rows = order.walk(order.search({ rank, row: row + 1 }), 1, 'all');

@@ -64,8 +64,10 @@ export class RowStorage {
       address = addSlot(this.#getClass(classNumber)) * CLASS_COUNT + classNumber;
       this.#addresses.set(row, address);
     }
-    const [sizeClass, index] = [this.#getClass(address), getIndex(address)];
-    const [page, start] = [getPage(sizeClass, index), getStart(sizeClass, index)];
+    const sizeClass = this.#getClass(address);
+    const index = getIndex(address);
+    const page = getPage(sizeClass, index);
+    const start = getStart(sizeClass, index);
     for (let byte = 0; byte < ROW_BYTES; byte += 1) page[start + byte] = row >>> (8 * byte);
     page.set(bytes.subarray(0, length), start + ROW_BYTES);
   }
@@ -90,7 +92,8 @@ export class RowStorage {
   }
 
   #freeSlot(address: number): void {
-    const [sizeClass, index] = [this.#getClass(address), getIndex(address)];
+    const sizeClass = this.#getClass(address);
+    const index = getIndex(address);
     const last = --sizeClass.count;
     if (index < last) {
       const start = getStart(sizeClass, last);

@@ -96,7 +96,8 @@ export class SortedRows<Item> {
 
   /** @param place the result of `search(item)` */
   insert(place: Place, item: Item, row: Row, isMarked = false): void {
-    const [blockIndex, offset] = [getBlockIndex(place), getOffset(place)];
+    const blockIndex = getBlockIndex(place);
+    const offset = getOffset(place);
     const block = this.#blocks[blockIndex] ?? this.#addBlock(0, item, MIN_ROWS);
     if (block.length === BLOCK_ROWS) {
       // Rows that come in ascending order leave full blocks behind.
@@ -119,7 +120,8 @@ export class SortedRows<Item> {
 
   remove(place: Place): void {
     this.mark(place, false);
-    const [blockIndex, offset] = [getBlockIndex(place), getOffset(place)];
+    const blockIndex = getBlockIndex(place);
+    const offset = getOffset(place);
     const block = this.#blocks[blockIndex] as Block<Item>;
     shift(block, offset + 1, offset);
     block.length -= 1;
@@ -198,10 +200,8 @@ export class SortedRows<Item> {
   /** Does so if one of them is empty, or both together fill at most half a block. */
   #mergeWithNext(blockIndex: number): boolean {
     if (blockIndex < 0 || blockIndex + 1 >= this.#blocks.length) return false;
-    const [block, next] = [
-      this.#blocks[blockIndex] as Block<Item>,
-      this.#blocks[blockIndex + 1] as Block<Item>,
-    ];
+    const block = this.#blocks[blockIndex] as Block<Item>;
+    const next = this.#blocks[blockIndex + 1] as Block<Item>;
     if (block.length > 0 && next.length > 0 && block.length + next.length > BLOCK_ROWS / 2) return false;
     append(block, next, 0);
     this.#blocks.splice(blockIndex + 1, 1);
@@ -210,7 +210,8 @@ export class SortedRows<Item> {
   }
 
   #countCommon(blockIndex: number): number {
-    const [block, next] = [this.#blocks[blockIndex] as Block<Item>, this.#blocks[blockIndex + 1]];
+    const block = this.#blocks[blockIndex] as Block<Item>;
+    const next = this.#blocks[blockIndex + 1];
     return blockIndex === 0 || next === undefined ? 0 : this.#ordering.countCommon(block.fence, next.fence);
   }
 
@@ -224,7 +225,8 @@ export class SortedRows<Item> {
 }
 
 function createBlock<Item>(fence: Item, capacity: number): Block<Item> {
-  const [entries, hints] = [new Int32Array(capacity), new Float64Array(capacity)];
+  const entries = new Int32Array(capacity);
+  const hints = new Float64Array(capacity);
   return { fence, commonLength: 0, entries, hints, length: 0, markedCount: 0 };
 }
 

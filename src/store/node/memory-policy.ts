@@ -159,7 +159,7 @@ export class MemoryPolicy {
     const { usedBytes, limitBytes } = figures;
     if (
       purpose === 'repair' &&
-      store.getDurable(key) === undefined &&
+      store.getOutline(key) === undefined &&
       usedBytes >= CEILING_SHARE * limitBytes
     )
       return false;

@@ -1,6 +1,6 @@
 import type { Key, NodeId } from '../../../base/model/ids.ts';
 import type { KeyVersion, Version } from '../../../base/model/version.ts';
-import { PackedMap } from '../../../base/packed/packed-map.ts';
+import { Column } from '../../../base/packed/column.ts';
 import type { CoreMessageOf } from '../core/message.ts';
 import type { Effects } from '../effect.ts';
 import type { PurgeLedger } from '../repair/purge-ledger.ts';
@@ -18,8 +18,8 @@ export class SuspectValues {
   readonly #view: RingView;
   readonly #store: RecordStore;
   readonly #ledger: PurgeLedger;
-  /** The keys with a value that no peer has listed. */
-  readonly #unlisted = new PackedMap<Key, true>({ pack: () => {}, unpack: () => true });
+  /** 1 for the rows that had a value at the start, until a peer lists their key. */
+  readonly #unlisted = new Column();
   /** The intact peers that have listed all their keys, and have sent their purge history. */
   readonly #witnesses = new Set<NodeId>();
 
@@ -27,11 +27,20 @@ export class SuspectValues {
     this.#view = view;
     this.#store = store;
     this.#ledger = ledger;
-    for (const { key } of store.valuesFrom('')) this.#unlisted.set(key, true);
+    for (const row of store.log.state.records.rowsFrom('', 'marked')) this.#unlisted.set(row, 1);
+    store.addListener(
+      (_key, before, _after, row) => {
+        if (before === undefined && this.#unlisted.get(row) === 1) this.#unlisted.set(row, 0);
+      },
+      /* onCleared */ () => {},
+    );
   }
 
   addListed(entries: readonly KeyVersion[]): void {
-    for (const { key } of entries) this.#unlisted.delete(key);
+    for (const { key } of entries) {
+      const row = this.#store.log.state.records.findRow(key);
+      if (row !== undefined) this.#unlisted.set(row, 0);
+    }
   }
 
   mayBePurged({ counter }: Version): boolean {
@@ -45,7 +54,9 @@ export class SuspectValues {
 
   /** Without another replica that is up, nobody could clear the value, and the removal of lost owners must still end. */
   #withholds(key: Key): boolean {
-    const version = this.#unlisted.has(key) ? this.#store.getDurable(key)?.version : undefined;
+    const row = this.#store.log.state.records.findRow(key);
+    const isUnlisted = row !== undefined && this.#unlisted.get(row) === 1;
+    const version = isUnlisted ? this.#store.getOutline(key)?.version : undefined;
     if (version === undefined || !this.mayBePurged(version)) return false;
     const view = this.#view;
     return view.getCurrentReplicas(key).some((replica) => replica !== view.self && view.isUp(replica));
@@ -56,7 +67,10 @@ export class SuspectValues {
     if (this.#witnesses.has(peer)) return;
     this.#witnesses.add(peer);
     const store = this.#store;
-    for (const key of this.#unlisted.keys()) {
+    const { records } = store.log.state;
+    for (const row of records.rows()) {
+      if (this.#unlisted.get(row) === 0) continue;
+      const key = records.getKeyAt(row);
       if (!this.#view.getCurrentReplicas(key).includes(peer)) continue;
       const record = store.getRemovable(key);
       if (record === undefined || !this.mayBePurged(record.version)) continue;

@@ -103,7 +103,7 @@ export class Handover extends Stabilizer {
   /** Only current replicas hand over a promise without a record. Other nodes may have a stale one. */
   protected override listPlans(sweep: KeySweep, key: Key): readonly OfferPlan[] {
     const plans = super.listPlans(sweep, key);
-    if (!hasTargets(plans) || this.store.getNewest(key) !== undefined) return plans;
+    if (!hasTargets(plans) || this.store.getNewestVersion(key) !== undefined) return plans;
     return this.view.getCurrentReplicas(key).includes(this.self) ? this.#planHandover(key) : [];
   }
 

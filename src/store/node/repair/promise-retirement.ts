@@ -72,7 +72,7 @@ export class PromiseRetirement {
     store.raiseBallotFloor(floor, effects);
     // A node that has lost entries cannot tell which records it should have.
     const hasLosses = store.log.state.lostKeys.size > 0;
-    const held = keys.filter((key) => hasLosses || store.getNewest(key) !== undefined);
+    const held = keys.filter((key) => hasLosses || store.getNewestVersion(key) !== undefined);
     store.log.sendWhenDurable({ to: from, message: { kind: 'retired', incarnation, round, held } }, effects);
   }
 
@@ -126,7 +126,7 @@ export class PromiseRetirement {
 
   #isUnchanged({ key, version }: KeyVersion): boolean {
     const promised = this.#store.getPromise(key);
-    if (promised === undefined || this.#store.getNewest(key) !== undefined) return false;
+    if (promised === undefined || this.#store.getNewestVersion(key) !== undefined) return false;
     return compareVersion(promised, version) === 0;
   }
 

@@ -91,7 +91,7 @@ export class ClusterReplica extends Replica {
     } else if (first !== undefined) {
       const { key } = first;
       const promised = must(
-        this.#getPromisedBallot(key) ?? this.store.getNewest(key)?.version,
+        this.#getPromisedBallot(key) ?? this.store.getNewestVersion(key),
         'ballot of',
         key,
       );

@@ -40,7 +40,8 @@ const endStep = () => {
 };
 observe(RecordStore.prototype, 'getDurable', countLookup);
 observe(RingView.prototype, 'getReplicas', countLookup);
-for (const name of ['delete', 'getOutlineAt']) observe(PackedRecords.prototype, name, countLookup);
+for (const name of ['delete', 'getOutline', 'getOutlineAt'])
+  observe(PackedRecords.prototype, name, countLookup);
 const { addListener } = DurableState.prototype;
 DurableState.prototype.addListener = function (onChanged, onCleared) {
   const countChange: typeof onChanged = (key, before, after, row) => {

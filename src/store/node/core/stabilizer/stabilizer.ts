@@ -83,7 +83,7 @@ export class Stabilizer {
     this.#advanceSweep(now);
     this.#pruneOffers();
     for (const [to, keys] of this.offers.takeDue(now, this.#settings.offerRetryTicks)) {
-      const entries = listVersions(keys, (key) => this.store.getDurable(key)?.version);
+      const entries = listVersions(keys, (key) => this.store.getOutline(key)?.version);
       this.sendOffer(to, keys, entries, effects);
       // The replica may have gone down after all others had confirmed.
       if (!this.view.isLiveMember(to)) for (const key of keys) this.#dropIfSurplus(key, effects);
@@ -200,7 +200,7 @@ export class Stabilizer {
   }
 
   protected hasDataToOffer(key: Key): boolean {
-    return this.store.getNewest(key) !== undefined;
+    return this.store.getNewestVersion(key) !== undefined;
   }
 
   /** Closes the offers that a replica has confirmed, and drops surplus copies that all replicas now have. */
@@ -219,7 +219,7 @@ export class Stabilizer {
 
   #dropIfSurplus(key: Key, effects: CoreEffects): void {
     const replicas = this.view.getReplicas(key);
-    if (replicas.includes(this.self) || this.store.getNewest(key) === undefined) return;
+    if (replicas.includes(this.self) || this.store.getNewestVersion(key) === undefined) return;
     const excused = this.listExcused(key);
     // Drop the local copy only when the last open offer of the key has been confirmed.
     if (this.offers.isPending(key, excused)) return;
