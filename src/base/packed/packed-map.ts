@@ -18,6 +18,19 @@ export interface Packing<K, V> {
 /** A smaller map stays in the processor's cache, and is searched faster than a key is hashed. */
 const MIN_HASHED_SIZE = 256;
 
+/** The recent lookups are forgotten at this count, and keep no value of more bytes. */
+const MAX_RECENT_LOOKUPS = 256;
+const MAX_RECENT_BYTES = 4_096;
+
+interface Lookup<V> {
+  row: Row | undefined;
+  /** Unless it is yet to be unpacked. */
+  value: V | undefined;
+  /** Where the key is or belongs, if that was searched, and the `changeCount` of the order for which it holds. */
+  readonly place: Place | undefined;
+  readonly changeCount: number;
+}
+
 /** All maps share these, since no call of a map runs within another. */
 const packer = new Packer();
 const unpacker = new Unpacker();
@@ -41,13 +54,8 @@ export class PackedMap<K extends string, V> {
   #storage = new RowStorage();
   #finder = new RowFinder();
   #size = 0;
-  /** The last lookup, since a key is often used several times in a row. */
-  #lastKey = '';
-  #isLastValid = false;
-  #lastPlace: Place | undefined;
-  #lastRow: Row | undefined;
-  #lastValue: V | undefined;
-  readonly #hasLastKey = (row: Row): boolean => this.#compareKey(row, this.#lastKey) === 0;
+  /** A key is often used several times within a short time. */
+  #recent = new Map<K, Lookup<V>>();
 
   constructor(packing: Packing<K, V>) {
     this.#packing = packing;
@@ -63,21 +71,7 @@ export class PackedMap<K extends string, V> {
   }
 
   findRow(key: K): Row | undefined {
-    if (this.#size === 0) return undefined;
-    if (this.#isLastValid && key === this.#lastKey) return this.#lastRow;
-    const hash = this.#size < MIN_HASHED_SIZE ? undefined : hashKey(key);
-    this.#lastKey = key;
-    this.#isLastValid = true;
-    this.#lastPlace = undefined;
-    this.#lastValue = undefined;
-    this.#lastRow = hash === undefined ? undefined : this.#finder.find(hash, this.#hasLastKey);
-    if (this.#lastRow !== undefined) return this.#lastRow;
-    this.#lastPlace = this.order.search(key);
-    const row = this.order.getRow(this.#lastPlace);
-    if (row === undefined || !this.#hasLastKey(row)) return undefined;
-    if (hash !== undefined) this.#finder.add(hash, row);
-    this.#lastRow = row;
-    return row;
+    return this.#size === 0 ? undefined : this.#lookUp(key).row;
   }
 
   has(key: K): boolean {
@@ -85,10 +79,13 @@ export class PackedMap<K extends string, V> {
   }
 
   get(key: K): V | undefined {
-    const row = this.findRow(key);
-    if (row === undefined) return undefined;
-    this.#lastValue ??= this.#packing.unpack(this.openValue(row), key);
-    return this.#lastValue;
+    if (this.#size === 0) return undefined;
+    const lookup = this.#lookUp(key);
+    if (lookup.row === undefined || lookup.value !== undefined) return lookup.value;
+    const start = this.openValue(lookup.row).position;
+    const value = this.#packing.unpack(unpacker, key);
+    if (unpacker.position - start <= MAX_RECENT_BYTES) lookup.value = value;
+    return value;
   }
 
   set(key: K, value: V): Row {
@@ -99,30 +96,31 @@ export class PackedMap<K extends string, V> {
     packer.flag(hasPrefix);
     packer.comparableText(hasPrefix ? key.slice(RESERVED_PREFIX.length) : key);
     this.#packing.pack(packer, value);
-    const oldRow = this.findRow(key);
-    this.#lastValue = undefined;
-    if (oldRow !== undefined) {
-      if (this.#open(oldRow) !== isMarked) this.order.mark(this.#findPlace(key), isMarked);
-      this.#storage.replace(oldRow, packer);
-      return oldRow;
+    const lookup = this.#lookUp(key);
+    lookup.value = undefined;
+    if (lookup.row !== undefined) {
+      if (this.#open(lookup.row) !== isMarked) this.order.mark(this.#findPlace(key, lookup), isMarked);
+      this.#storage.replace(lookup.row, packer);
+      return lookup.row;
     }
-    const row = this.#storage.add(packer);
-    this.order.insert(this.#findPlace(key), key, row, isMarked);
-    if (this.#size >= MIN_HASHED_SIZE) this.#finder.add(hashKey(key), row);
+    lookup.row = this.#storage.add(packer);
+    this.order.insert(this.#findPlace(key, lookup), key, lookup.row, isMarked);
+    if (this.#size >= MIN_HASHED_SIZE) this.#finder.add(hashKey(key), lookup.row);
     this.#size += 1;
-    this.#isLastValid = false;
-    return row;
+    return lookup.row;
   }
 
   /** Returns the row that the key had. */
   delete(key: K): Row | undefined {
-    const row = this.findRow(key);
+    const lookup = this.#lookUp(key);
+    const { row } = lookup;
     if (row === undefined) return undefined;
-    this.order.remove(this.#findPlace(key));
+    this.order.remove(this.#findPlace(key, lookup));
     this.#finder.delete(hashKey(key), row);
     this.#storage.delete(row);
     this.#size -= 1;
-    this.#isLastValid = false;
+    lookup.row = undefined;
+    lookup.value = undefined;
     return row;
   }
 
@@ -131,7 +129,7 @@ export class PackedMap<K extends string, V> {
     this.#storage = new RowStorage();
     this.#finder = new RowFinder();
     this.#size = 0;
-    this.#isLastValid = false;
+    this.#recent = new Map();
   }
 
   getKeyAt(row: Row): K {
@@ -205,9 +203,27 @@ export class PackedMap<K extends string, V> {
     return unpacker.flag();
   }
 
-  /** Only after `findRow(key)`. */
-  #findPlace(key: K): Place {
-    return (this.#isLastValid ? this.#lastPlace : undefined) ?? this.order.search(key);
+  #lookUp(key: K): Lookup<V> {
+    const recent = this.#recent.get(key);
+    if (recent !== undefined) return recent;
+    const hash = this.#size < MIN_HASHED_SIZE ? undefined : hashKey(key);
+    let row =
+      hash === undefined ? undefined : this.#finder.find(hash, (other) => this.#compareKey(other, key) === 0);
+    const place = row === undefined ? this.order.search(key) : undefined;
+    const next = place === undefined ? undefined : this.order.getRow(place);
+    if (next !== undefined && this.#compareKey(next, key) === 0) {
+      row = next;
+      if (hash !== undefined) this.#finder.add(hash, row);
+    }
+    // A new map, since one that is cleared keeps its old tables until a full collection. See `ChurnMap`.
+    if (this.#recent.size >= MAX_RECENT_LOOKUPS) this.#recent = new Map();
+    const lookup = { row, value: undefined, place, changeCount: this.order.changeCount };
+    this.#recent.set(key, lookup);
+    return lookup;
+  }
+
+  #findPlace(key: K, { place, changeCount }: Lookup<V>): Place {
+    return place !== undefined && changeCount === this.order.changeCount ? place : this.order.search(key);
   }
 
   #compareKey(row: Row, key: string): number {
