@@ -74,6 +74,8 @@ export class SharedTrees {
       this.#trees.clear();
       this.#pendingChanges.clear();
     }
+    // A key that was removed may be back in a later row, and its next change must not be merged with that removal.
+    if (this.#nextRow !== Infinity) this.#applyPendingChanges();
     const { records } = this.#store.log.state;
     // A record that is being dropped counts too, since the listener will hear of its removal.
     this.#nextRow = records.visitRows(this.#nextRow, maxKeys, (row) => {

@@ -45,3 +45,19 @@ test('a record that is dropped while the trees are built leaves nothing in them'
   log.markDurable(log.durableLength + keys.length - 1, effects);
   t.deepEqual([...trees.listPeers()], []);
 });
+
+test('a key that moves to a later row while the trees are built counts once', (t) => {
+  const { view: ring } = startNode([]);
+  const [moved, ...others] = manyKeys(100).filter((key) => ring.getReplicas(key).includes(nodeId(1)));
+  const { view, store, log } = startNode([moved, ...others.slice(1)]);
+  const trees = new SharedTrees(nodeId(1), view, store);
+  t.false(trees.build(1));
+  log.state.apply({ kind: 'drop', key: moved });
+  // The first of these takes the free row.
+  for (const entry of putAll([others[0], moved], 2)) log.state.apply(entry);
+  t.true(trees.build(Infinity));
+  for (const entry of putAll([moved], 3)) log.state.apply(entry);
+  const fresh = new SharedTrees(nodeId(1), view, store);
+  fresh.build(Infinity);
+  for (const peer of view.others) t.deepEqual(trees.treeWith(peer).hashAt(0), fresh.treeWith(peer).hashAt(0));
+});
