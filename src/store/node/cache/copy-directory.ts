@@ -164,11 +164,11 @@ export class CopyDirectory {
     return new Map([...(holders ?? [])].filter(([, expiresAt]) => expiresAt > now));
   }
 
-  /** Removes keys whose copies have all expired. Runs only when the map has doubled, to amortize the cost. */
   get #isFull(): boolean {
     return this.#holders.size * KEY_BYTES >= (this.#settings.maxHeapBytes ?? Infinity);
   }
 
+  /** Removes keys whose copies have all expired. To amortize the cost, runs when the map has doubled, or once in a copy's life while it is full. */
   #removeExpired(now: Tick): void {
     const isDue = this.#isFull && now > this.#sweptAt + this.#settings.cacheTtlTicks;
     if (this.#holders.size < this.#nextSweepSize && !isDue) return;
