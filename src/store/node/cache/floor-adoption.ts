@@ -82,11 +82,11 @@ export class FloorAdoption {
 
   /** Whether `node` has offered the key, and this node has that version or a newer one. */
   #isConfirmedBy(node: NodeId, key: Key): boolean {
-    const [offer, record] = [this.#offers.get(key), this.#store.getNewest(key)];
+    const [offer, version] = [this.#offers.get(key), this.#store.getNewestVersion(key)];
     return (
       offer?.senders.includes(node) === true &&
-      record !== undefined &&
-      compareVersion(record.version, offer.version) >= 0
+      version !== undefined &&
+      compareVersion(version, offer.version) >= 0
     );
   }
 

@@ -146,7 +146,6 @@ export class Stabilizer {
   #planKey(sweep: KeySweep, key: Key): boolean {
     const plans = this.listPlans(sweep, key);
     if (!hasTargets(plans)) return true;
-    const record = this.store.getNewest(key);
     const fullTargets: NodeId[] = [];
     for (const { targets } of plans)
       for (const target of targets) if (!this.offers.hasRoom(target)) fullTargets.push(target);
@@ -156,7 +155,7 @@ export class Stabilizer {
       const dueAt = sweep.startedAt + rank * this.#settings.stabilizeStaggerTicks;
       for (const target of targets)
         if (fullTargets.includes(target)) sweep.skip(target, key);
-        else this.offers.add(target, key, dueAt, record);
+        else this.addOffer(target, key, dueAt);
     }
     return true;
   }
@@ -206,9 +205,9 @@ export class Stabilizer {
   /** Closes the offers that a replica has confirmed, and drops surplus copies that all replicas now have. */
   #confirmAndDropSurplus(from: NodeId, entries: readonly KeyVersion[], effects: CoreEffects): void {
     for (const { key, version } of entries) {
-      const record = this.store.getNewest(key);
+      const newest = this.store.getNewestVersion(key);
       // The record has changed since the offer, and the peer has not confirmed the newer version.
-      if (record !== undefined && compareVersion(record.version, version) > 0) {
+      if (newest !== undefined && compareVersion(newest, version) > 0) {
         // A replica need not wait for that: the coordinators of the later writes have sent them to the peer too.
         const isReplica = this.view.getReplicas(key).includes(this.self);
         if (!isReplica || !this.offers.addOutdatedConfirmation(from, key, version)) continue;
