@@ -6,6 +6,7 @@ import type { WatchEvent, WatchPosition } from '../../../base/model/watch-event.
 import { ReportedVersions } from '../../../store/node/watch/watch-progress.ts';
 import type { LagMeter } from './lag-meter.ts';
 import type { Runtime, WatchClock } from './runtime.ts';
+import type { SharedChanges } from './shared-changes.ts';
 
 /**
  * Limit on buffered events, which bounds the memory that a slow subscriber can use. It is also the feed's
@@ -40,6 +41,7 @@ export type FeedEvent = Extract<WatchEvent, { readonly kind: 'changed' }> | Reac
 export interface SharedFeedState {
   /** Feeds that have caught up, keyed by selection and position. */
   readonly settledFeeds: Map<string, WatchFeed>;
+  readonly changes: SharedChanges;
   readonly lagMeter: LagMeter;
   readonly readClock: () => WatchClock;
 }
@@ -141,7 +143,9 @@ export class WatchFeed {
     if (this.#isNewEvent(event)) {
       this.#unsettle();
       this.#latestPosition = event.kind === 'reached' ? event.position : undefined;
-      this.#events.push(event.kind === 'reached' ? this.#reach(event.position) : event);
+      this.#events.push(
+        event.kind === 'reached' ? this.#reach(event.position) : this.#shared.changes.share(event),
+      );
       this.#eventCount += 1;
     }
     // The first event is never delayed, because it tells the client that the watch is established.

@@ -2,6 +2,7 @@ import { must } from '../../../base/lib/assert.ts';
 import { Problem } from '../rest/problem.ts';
 import { LagMeter } from './lag-meter.ts';
 import type { Runtime, WatchClock } from './runtime.ts';
+import { SharedChanges } from './shared-changes.ts';
 import {
   type FeedEvent,
   type Reached,
@@ -66,7 +67,12 @@ export class WatchRegistry {
   ) {
     // The watches of a node that has stopped serving are about to be closed.
     const readClock = (): WatchClock => getRuntime()?.readWatchClock() ?? { date: 0, maxLagMs: Infinity };
-    this.#shared = { settledFeeds: new Map(), lagMeter: new LagMeter(shortestLifeMs), readClock };
+    this.#shared = {
+      settledFeeds: new Map(),
+      changes: new SharedChanges(),
+      lagMeter: new LagMeter(shortestLifeMs),
+      readClock,
+    };
     this.#onReplyError = onReplyError;
     this.#getRuntime = getRuntime;
     this.getUnreadyReason = getUnreadyReason;

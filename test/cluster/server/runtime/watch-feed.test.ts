@@ -3,6 +3,7 @@ import test from 'ava';
 import { type Key, type NodeId, requestId } from '../../../../src/base/model/ids.ts';
 import type { WatchEvent } from '../../../../src/base/model/watch-event.ts';
 import { LagMeter } from '../../../../src/cluster/server/runtime/lag-meter.ts';
+import { SharedChanges } from '../../../../src/cluster/server/runtime/shared-changes.ts';
 import {
   WatchFeed,
   type WatchingRuntime,
@@ -49,14 +50,16 @@ const changed = (counter: number): WatchEvent => ({
 function openClients(runtime: FakeRuntime, count: number) {
   const shared = {
     settledFeeds: new Map<string, WatchFeed>(),
+    changes: new SharedChanges(),
     lagMeter: new LagMeter(Infinity),
     readClock: () => ({ date: 0, maxLagMs: Infinity }),
   };
   return Array.from({ length: count }, () => {
-    const client = { values: [] as string[], canRead: true };
+    const client = { values: [] as string[], events: [] as object[], canRead: true };
     const watcher = new Watcher(new WatchFeed(runtime, { selection: { prefix: '' } }, shared), {
       send: (events) => {
         for (const event of events) if (event.kind === 'changed') client.values.push(event.value ?? 'none');
+        client.events.push(...events);
         return client.canRead;
       },
       end: () => undefined,
@@ -157,4 +160,15 @@ test('a client that can read again while others get their events misses none', a
   await turns();
   t.deepEqual(slow.values, ['2', '3']);
   for (const { watcher } of clients) watcher.close();
+});
+
+test('feeds hold one copy of a long value between them', async (t) => {
+  const runtime = new FakeRuntime();
+  const [first, second] = openClients(runtime, 2);
+  const values = ['a', 'b'].map((letter) => letter.repeat(1_000));
+  for (const [index, value] of values.entries())
+    for (const { report } of runtime.watches.values()) report({ ...changed(index), value });
+  await turns();
+  t.deepEqual(second.values, values);
+  for (const index of [0, 1]) t.is(first.events[index], second.events[index]);
 });
