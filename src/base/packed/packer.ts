@@ -4,7 +4,9 @@
  */
 
 /** All browsers have these, but they are not part of the language. */
-declare const TextEncoder: new () => { encodeInto(text: string, bytes: Uint8Array): { written: number } };
+declare const TextEncoder: new () => {
+  encodeInto(text: string, bytes: Uint8Array): { read: number; written: number };
+};
 declare const TextDecoder: new (
   encoding: string,
   options: { ignoreBOM: boolean },
@@ -17,6 +19,11 @@ const FLOAT64 = 255;
 const LATIN_1 = 0;
 const UTF_16 = 1;
 const UTF_8 = 2;
+/** The engine's decoder would replace a lone surrogate. */
+const WELL_FORMED_UTF_16 = 3;
+/** UTF-8 is the fastest, and is used unless it takes this much more than one byte for Latin-1, or two for other text. */
+const MAX_UTF_8_GROWTH = 1.125;
+const BEYOND_LATIN_1 = /[^\0-\xff]/;
 /** From this length on, a call of the engine's encoder is faster than a loop. */
 const LONG_TEXT = 32;
 /** Stays far below the number of arguments that a call may have. */
@@ -25,6 +32,7 @@ const NUMBER_BYTES = 9;
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
+let wideDecoder: typeof decoder | undefined;
 const float = new Float64Array(1);
 const floatBytes = new Uint8Array(float.buffer);
 
@@ -50,22 +58,26 @@ export class Packer {
     this.bytes[this.length++] = isSet ? 1 : 0;
   }
 
-  /** Takes at most two bytes for a code unit. */
   text(text: string): void {
     if (text.length < LONG_TEXT || !text.isWellFormed()) return this.comparableText(text);
-    this.#reserve(NUMBER_BYTES + 3 * text.length);
-    const { written } = encoder.encodeInto(text, this.bytes.subarray(this.length + 5));
-    if (written > 2 * text.length) return this.comparableText(text);
+    const isWide = BEYOND_LATIN_1.test(text);
+    const maxBytes = Math.floor(MAX_UTF_8_GROWTH * (isWide ? 2 : 1) * text.length);
+    this.#reserve(NUMBER_BYTES + maxBytes);
+    const start = this.length + 5;
+    const { read, written } = encoder.encodeInto(text, this.bytes.subarray(start, start + maxBytes));
+    if (read < text.length) return this.#writeUnits(text, isWide ? WELL_FORMED_UTF_16 : LATIN_1);
     this.#writeInt32(4 * written + UTF_8);
     this.length += written;
   }
 
   /** Writes the code units of a text, which `Unpacker.compareText` needs. */
   comparableText(text: string): void {
-    let allUnits = 0;
-    for (let index = 0; index < text.length; index += 1) allUnits |= text.charCodeAt(index);
-    const isWide = allUnits > 0xff;
-    this.number(4 * text.length + (isWide ? UTF_16 : LATIN_1));
+    this.#writeUnits(text, BEYOND_LATIN_1.test(text) ? UTF_16 : LATIN_1);
+  }
+
+  #writeUnits(text: string, encoding: number): void {
+    const isWide = encoding !== LATIN_1;
+    this.number(4 * text.length + encoding);
     this.#reserve(2 * text.length);
     const { bytes } = this;
     let end = this.length;
@@ -119,6 +131,10 @@ export class Unpacker {
     const start = this.position;
     this.position += countBytes(head);
     if ((head & 3) === UTF_8) return decoder.decode(this.bytes.subarray(start, start + length));
+    if ((head & 3) === WELL_FORMED_UTF_16) {
+      wideDecoder ??= new TextDecoder('utf-16le', { ignoreBOM: true });
+      return wideDecoder.decode(this.bytes.subarray(start, this.position));
+    }
     let text = '';
     for (let first = 0; first < length; first += UNITS_PER_CALL) {
       const units = new Array<number>(Math.min(UNITS_PER_CALL, length - first));
@@ -149,7 +165,7 @@ export class Unpacker {
 }
 
 function countBytes(head: number): number {
-  return (head >>> 2) * ((head & 3) === UTF_16 ? 2 : 1);
+  return (head >>> 2) * ((head & 3) === LATIN_1 || (head & 3) === UTF_8 ? 1 : 2);
 }
 
 function readUnit(bytes: Uint8Array, start: number, head: number, index: number): number {

@@ -184,3 +184,19 @@ test('keys with one hash are all found', (t) => {
     ['0', '1', '2', '3'],
   );
 });
+
+test('a long text takes about one byte for a character of Latin-1, and otherwise at most about two', (t) => {
+  for (const [part, bytesPerUnit] of [
+    ['a', 1],
+    ['\xe9', 1],
+    ['\ufeff\u4e00', 2],
+    ['\ud83d\ude00', 2],
+    ['\ud83d', 2],
+  ] as const) {
+    const table = new PackedRecords();
+    const value = part.repeat(400_000 / part.length);
+    table.set(key('k'), createRecord('k', value));
+    t.true(table.get(key('k'))?.value === value);
+    t.true(table.allocatedBytes < 1.15 * bytesPerUnit * value.length, `${table.allocatedBytes}`);
+  }
+});

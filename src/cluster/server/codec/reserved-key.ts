@@ -17,8 +17,8 @@ export function toReservedKey(name: string): Key {
 }
 
 /**
- * Returns V8's only copy of a property name, which is collected like any string. The record, the promise and the
- * indexes of a cell thereby share one key of 700 bytes, as `MemoryEstimate` assumes.
+ * Returns V8's only copy of a property name, which is collected like any string. The messages and
+ * waiting writes of a cell thereby share one key of 700 bytes, and compare it by its address.
  */
 function intern(text: string): string {
   const holder: Record<string, true> = Object.create(null);

@@ -1,3 +1,4 @@
+import { must } from '../../../base/lib/assert.ts';
 import type { Key, NodeId } from '../../../base/model/ids.ts';
 import { recordAt } from '../../../base/model/record.ts';
 import type { Tick } from '../../../base/model/time.ts';
@@ -93,12 +94,14 @@ export class Expiry {
   }
 
   #expire(key: Key, now: Tick, effects: Effects): void {
-    const record = this.#store.getNewest(key);
+    const store = this.#store;
+    const expires = (store.isUnsynced(key) ? store.getNewest(key) : store.getOutline(key))?.expires;
     const date = this.#clock.read(now);
-    if (record?.expires === undefined || record.expires > date) return;
+    if (expires === undefined || expires > date) return;
     const replicas = this.#view.getReplicas(key);
-    const isOverdue = record.expires + this.#settings.expiryIntervalTicks <= date;
+    const isOverdue = expires + this.#settings.expiryIntervalTicks <= date;
     if (isOverdue ? !replicas.includes(this.#self) : replicas[0] !== this.#self) return;
+    const record = must(store.getNewest(key), 'an expired record');
     const tombstone = recordAt(record, date);
     const promised = this.#store.getPromise(key);
     // A higher ballot has been promised, so a consensus write may be about to replace the value. Supersede
