@@ -8,6 +8,7 @@
  * | hints                                       | 1/16; with a capacity, 1  | `HintedHandoff` keeps no more |
  * | writes that wait for the disk               | 1/4                       | the server refuses writes     |
  * | tombstones, with a capacity                 | 1/4                       | `TombstoneLimit` purges them  |
+ * | values that wait for slow watches           | 1/2                       | the server ends further ones  |
  * | cached records                              | 1, and at most 64 MiB     | `Cache` evicts                |
  * | the keys that other nodes have cached       | 1                         | `CopyDirectory` adds none     |
  */

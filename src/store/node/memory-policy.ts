@@ -83,8 +83,13 @@ export class MemoryPolicy {
     this.#heapData = settings.maxHeapBytes === undefined ? undefined : new HeapData(parts.store);
   }
 
+  /** Infinity unless the limit exceeds the heap's allowance. */
+  get maxHeapBytes(): number {
+    return this.#settings.maxHeapBytes ?? Infinity;
+  }
+
   get isHeapFull(): boolean {
-    return (this.#heapData?.bytes ?? 0) >= RESERVE_SHARE * (this.#settings.maxHeapBytes ?? Infinity);
+    return (this.#heapData?.bytes ?? 0) >= RESERVE_SHARE * this.maxHeapBytes;
   }
 
   /** With a capacity, values make room for each other, and so do not count. */

@@ -42,6 +42,9 @@ export interface SharedFeedState {
   /** Feeds that have caught up, keyed by selection and position. */
   readonly settledFeeds: Map<string, WatchFeed>;
   readonly changes: SharedChanges;
+  /** The characters of the values that feeds hold for clients that do not read, and their limit. */
+  heldCharacters: number;
+  readonly getMaxHeldCharacters: () => number;
   readonly lagMeter: LagMeter;
   readonly readClock: () => WatchClock;
 }
@@ -59,6 +62,8 @@ export interface Subscriber {
   /** Backpressure: its socket must drain before it is sent more events. */
   readonly isBlocked: boolean;
   readonly send: (events: readonly FeedEvent[]) => void;
+  /** Ends the watch, which its client can resume. */
+  close(): void;
 }
 
 /**
@@ -91,6 +96,8 @@ export class WatchFeed {
   /** This feed's key in `settledFeeds`; undefined while it is not settled. */
   #settledKey: string | undefined;
   #isSending = false;
+  /** This feed's part of the shared count. */
+  #heldCharacters = 0;
   #positionTimer: NodeJS.Timeout | undefined;
   readonly #openedAt = performance.now();
   /** As in `Reached`, but a `performance.now()` time. */
@@ -132,6 +139,7 @@ export class WatchFeed {
   }
 
   #end(): void {
+    this.#hold(0);
     this.#unsettle();
     clearTimeout(this.#positionTimer);
     this.#runtime.unwatch(this.#watchId);
@@ -205,18 +213,25 @@ export class WatchFeed {
     if (this.#subscribers.size === 0) return;
     const unblocked = [...this.#subscribers].filter(({ isBlocked }) => !isBlocked);
     const hasUnblocked = unblocked.length > 0;
-    const characters = this.#events.reduce(
-      (sum, event) => sum + (event.kind === 'changed' ? (event.value?.length ?? 0) : 0),
-      0,
-    );
+    const characters = countCharacters(this.#events);
     if (hasUnblocked && (this.#events.length > MAX_UNREAD_EVENTS || characters > MAX_UNREAD_CHARACTERS))
       this.#splitOffBlocked();
     this.#dropSentEvents();
+    this.#hold(hasUnblocked ? 0 : countCharacters(this.#events));
+    if (this.#heldCharacters > 0 && this.#shared.heldCharacters > this.#shared.getMaxHeldCharacters()) {
+      for (const subscriber of this.#subscribers) subscriber.close();
+      return;
+    }
     // If all subscribers are blocked, credit is withheld, which stops the node from sending more.
     if (hasUnblocked) this.#returnCredit();
     // New events have arrived meanwhile, or a skipped subscriber has become unblocked.
     if (unblocked.some((subscriber) => subscriber.eventCount < this.#eventCount)) this.#startSending();
     else if (this.#events.length === 0) this.#settle();
+  }
+
+  #hold(characters: number): void {
+    this.#shared.heldCharacters += characters - this.#heldCharacters;
+    this.#heldCharacters = characters;
   }
 
   #returnCredit(): void {
@@ -277,4 +292,8 @@ export class WatchFeed {
     if (this.#settledKey !== undefined) this.#shared.settledFeeds.delete(this.#settledKey);
     this.#settledKey = undefined;
   }
+}
+
+function countCharacters(events: readonly FeedEvent[]): number {
+  return events.reduce((sum, event) => sum + (event.kind === 'changed' ? (event.value?.length ?? 0) : 0), 0);
 }

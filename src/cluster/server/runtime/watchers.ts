@@ -14,6 +14,8 @@ import {
 
 /** A client that stops reading is disconnected after this long. */
 const BLOCKED_TIMEOUT_MS = 30_000;
+/** Of the heap's allowance, in characters, which take up to two bytes. */
+const HELD_SHARE = 1 / 4;
 /** How often a node with watches checks that it is still ready, and how far they lag. */
 const CHECK_INTERVAL_MS = 250;
 
@@ -70,6 +72,9 @@ export class WatchRegistry {
     this.#shared = {
       settledFeeds: new Map(),
       changes: new SharedChanges(),
+      heldCharacters: 0,
+      // Otherwise all values fit into the heap, and `SharedChanges` keeps one copy of each.
+      getMaxHeldCharacters: () => HELD_SHARE * (getRuntime()?.core?.memory.maxHeapBytes ?? Infinity),
       lagMeter: new LagMeter(shortestLifeMs),
       readClock,
     };

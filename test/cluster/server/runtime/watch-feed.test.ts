@@ -47,10 +47,12 @@ const changed = (counter: number): WatchEvent => ({
 });
 
 /** Clients that write down what they get; each may be made to read nothing. */
-function openClients(runtime: FakeRuntime, count: number) {
+function openClients(runtime: FakeRuntime, count: number, maxHeldCharacters = Infinity) {
   const shared = {
     settledFeeds: new Map<string, WatchFeed>(),
     changes: new SharedChanges(),
+    heldCharacters: 0,
+    getMaxHeldCharacters: () => maxHeldCharacters,
     lagMeter: new LagMeter(Infinity),
     readClock: () => ({ date: 0, maxLagMs: Infinity }),
   };
@@ -171,4 +173,19 @@ test('feeds hold one copy of a long value between them', async (t) => {
   await turns();
   t.deepEqual(second.values, values);
   for (const index of [0, 1]) t.is(first.events[index], second.events[index]);
+});
+
+test('watches whose clients do not read end once their values exceed the limit together', async (t) => {
+  const runtime = new FakeRuntime();
+  const clients = openClients(runtime, 3, 7);
+  for (const client of clients) client.canRead = false;
+  runtime.report(changed(100));
+  await turns();
+  runtime.report(changed(101));
+  await turns();
+  t.is(runtime.watches.size, 2);
+  clients[0]?.watcher.close();
+  runtime.report(changed(102));
+  await turns();
+  t.is(runtime.watches.size, 1);
 });
