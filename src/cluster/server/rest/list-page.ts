@@ -34,6 +34,9 @@ export interface ListedPage {
   readonly next: Key | undefined;
 }
 
+/** A page whose keys all turn out to be deleted goes on after them, up to this many scans. */
+const MAX_SCANS = 4;
+
 type Scan = Extract<KeyPage, { kind: 'ok' }> & { readonly getResult: GetScanResult };
 type Entry = Buffer | 'deleted' | 'failed';
 
@@ -43,6 +46,25 @@ type Entry = Buffer | 'deleted' | 'failed';
  * "not found" would hide a key that the scan has found.
  */
 export async function listPage(
+  queue: RequestQueue,
+  connection: ClientConnection,
+  request: PageRequest,
+): Promise<ListedPage | 'busy' | 'failed'> {
+  const deadline = performance.now() + (request.timeoutMs ?? queue.defaultTimeoutMs);
+  let page = await scanAndSettle(queue, connection, request);
+  // A queue is polled just after its first key was deleted, which a replica may not know yet.
+  for (let count = 1; count < MAX_SCANS && typeof page !== 'string'; count += 1) {
+    const timeoutMs = deadline - performance.now();
+    if (page.entries.size > 0 || page.next === undefined || timeoutMs <= 0 || connection.destroyed) break;
+    const listing = { ...request.listing, after: page.next };
+    const nextPage = await scanAndSettle(queue, connection, { ...request, listing, timeoutMs });
+    if (typeof nextPage === 'string') break;
+    page = nextPage;
+  }
+  return page;
+}
+
+async function scanAndSettle(
   queue: RequestQueue,
   connection: ClientConnection,
   { listing, level, timeoutMs, encode }: PageRequest,

@@ -71,3 +71,15 @@ test('a scan is cancelled when its client leaves', async (t) => {
   await listPage(queue, connection, { listing, level: undefined, timeoutMs: 60_000 });
   t.is(queue.readBudget.spareBytes, spareBytes);
 });
+
+test('a page whose only key turns out to be deleted goes on to the next', async (t) => {
+  const { queue, runtime } = createQueue();
+  runtime.list = ({ after }, onPage) => {
+    const name = key(after === undefined ? 'deleted' : 'live');
+    onPage({ kind: 'ok', keys: [name], next: name }, () => ({ isDisputed: true, readLocal: undefined }));
+    return () => {};
+  };
+  const request = { listing: { ...listing, limit: 1 }, level: undefined, timeoutMs: 60_000 };
+  const page = await listPage(queue, { destroyed: false }, request);
+  t.deepEqual(typeof page === 'string' ? page : [[...page.entries.keys()], page.next], [['live'], 'live']);
+});
