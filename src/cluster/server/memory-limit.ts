@@ -52,15 +52,16 @@ export function findContainerShare(processCount: number): number | undefined {
  */
 export function getMemoryLimit(
   requestedBytes: number | undefined,
-  log: Log,
+  log: Pick<Log, 'warn'>,
   machineBytes = getMachineBytes(),
+  nodeCount = 1,
 ): number {
   if (requestedBytes === undefined) return findContainerShare(1) ?? getHeapShare();
-  const safeBytes = getDataShare(machineBytes);
+  const safeBytes = getDataShare(machineBytes / nodeCount);
   if (requestedBytes <= safeBytes) return requestedBytes;
-  const why = `--max-memory is ${formatMegabytes(requestedBytes)}, but this machine or container has ${formatMegabytes(machineBytes)} of memory: lower it to ${Math.floor(safeBytes / MEGABYTE)}MB, or provide more memory`;
+  const why = `--max-memory is ${formatMegabytes(requestedBytes)}${nodeCount > 1 ? ` for each of ${nodeCount} nodes` : ''}, but this machine or container has ${formatMegabytes(machineBytes)} of memory: lower it to ${Math.floor(safeBytes / MEGABYTE)}MB, or provide more memory`;
   // A node that has run with this limit and a heap to match, perhaps on swap space, must start again.
-  if (requestedBytes > machineBytes && !fitsWholeHeap(requestedBytes)) throw new ServeError(why);
+  if (requestedBytes * nodeCount > machineBytes && !fitsWholeHeap(requestedBytes)) throw new ServeError(why);
   log.warn({ why }, 'the node may run out of memory before it refuses writes');
   return requestedBytes;
 }
@@ -206,5 +207,5 @@ function formatLiveShare({ figures: { liveBytes, limitBytes } }: MemoryPolicy): 
 }
 
 function formatMegabytes(bytes: number): string {
-  return `${Math.round(bytes / MEGABYTE)} MB`;
+  return bytes < MEGABYTE / 2 ? `${bytes} bytes` : `${Math.round(bytes / MEGABYTE)} MB`;
 }

@@ -257,6 +257,9 @@ test('a --max-memory above half of the memory gets a warning, and so does one be
     [countWarnings(400_000, 1_000_000), countWarnings(600_000, 1_000_000), countWarnings(90, 80)],
     [0, 1, 1],
   );
+  t.throws(() => getMemoryLimit(400_000 * MEGABYTE, createRecordingLog(), 1_000_000 * MEGABYTE, 3), {
+    message: /for each of 3 nodes.*lower it to 166626MB/,
+  });
 });
 
 test.serial(

@@ -12,7 +12,8 @@ import { Controller } from '../../controller/controller.ts';
 import type { Worker } from '../../controller/worker.ts';
 import { isLoopback, splitAddress } from '../../server/address.ts';
 import { type Configuration, checkAccessSettings } from '../../server/configuration.ts';
-import { findContainerShare } from '../../server/memory-limit.ts';
+import { findContainerShare, getMemoryLimit } from '../../server/memory-limit.ts';
+import { getMachineBytes } from '../../server/runtime/heap-size.ts';
 import { ServeError } from '../../server/serve-error.ts';
 import { TlsFiles } from '../../server/tls.ts';
 import { Tokens } from '../../server/tokens.ts';
@@ -68,7 +69,10 @@ function openController(
   const tls = TlsFiles.open(configuration);
   if (dataFolder !== undefined) makeDataFolder(dataFolder);
   // The nodes share a container with each other and with the controller.
-  const maxMemory = configuration.maxMemory ?? findContainerShare(nodeCount + 1);
+  const maxMemory =
+    configuration.maxMemory === undefined
+      ? findContainerShare(nodeCount + 1)
+      : getMemoryLimit(configuration.maxMemory, { warn }, getMachineBytes(), nodeCount);
   return Controller.open({
     host,
     port,
