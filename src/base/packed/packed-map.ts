@@ -15,14 +15,15 @@ export interface Packing<K, V> {
   readonly isMarked?: (value: V) => boolean;
 }
 
-/** A smaller map stays in the processor's cache, and is searched faster than a key is hashed. */
-const MIN_HASHED_SIZE = 256;
-
-/** The recent lookups are forgotten at this count, and keep no value of more bytes. */
-const MAX_RECENT_LOOKUPS = 256;
-const MAX_RECENT_BYTES = 4_096;
+/** A map of fewer keys remembers as many lookups, and hashes no key. A larger one remembers only the last. */
+const SMALL_SIZE = 256;
+/** A lookup keeps no value of more bytes. */
+const MAX_KEPT_BYTES = 4_096;
 
 interface Lookup<V> {
+  readonly key: string;
+  /** Undefined in a small map. */
+  readonly hash: number | undefined;
   row: Row | undefined;
   /** Unless it is yet to be unpacked. */
   value: V | undefined;
@@ -56,6 +57,7 @@ export class PackedMap<K extends string, V> {
   #size = 0;
   /** A key is often used several times within a short time. */
   #recent = new Map<K, Lookup<V>>();
+  #last: Lookup<V> | undefined;
 
   constructor(packing: Packing<K, V>) {
     this.#packing = packing;
@@ -84,7 +86,7 @@ export class PackedMap<K extends string, V> {
     if (lookup.row === undefined || lookup.value !== undefined) return lookup.value;
     const start = this.openValue(lookup.row).position;
     const value = this.#packing.unpack(unpacker, key);
-    if (unpacker.position - start <= MAX_RECENT_BYTES) lookup.value = value;
+    if (unpacker.position - start <= MAX_KEPT_BYTES) lookup.value = value;
     return value;
   }
 
@@ -105,7 +107,7 @@ export class PackedMap<K extends string, V> {
     }
     lookup.row = this.#storage.add(packer);
     this.order.insert(this.#findPlace(key, lookup), key, lookup.row, isMarked);
-    if (this.#size >= MIN_HASHED_SIZE) this.#finder.add(hashKey(key), lookup.row);
+    if (lookup.hash !== undefined) this.#finder.add(lookup.hash, lookup.row);
     this.#size += 1;
     return lookup.row;
   }
@@ -116,7 +118,7 @@ export class PackedMap<K extends string, V> {
     const { row } = lookup;
     if (row === undefined) return undefined;
     this.order.remove(this.#findPlace(key, lookup));
-    this.#finder.delete(hashKey(key), row);
+    this.#finder.delete(lookup.hash ?? hashKey(key), row);
     this.#storage.delete(row);
     this.#size -= 1;
     lookup.row = undefined;
@@ -130,6 +132,7 @@ export class PackedMap<K extends string, V> {
     this.#finder = new RowFinder();
     this.#size = 0;
     this.#recent = new Map();
+    this.#last = undefined;
   }
 
   getKeyAt(row: Row): K {
@@ -204,22 +207,27 @@ export class PackedMap<K extends string, V> {
   }
 
   #lookUp(key: K): Lookup<V> {
-    const recent = this.#recent.get(key);
-    if (recent !== undefined) return recent;
-    const hash = this.#size < MIN_HASHED_SIZE ? undefined : hashKey(key);
-    let row =
-      hash === undefined ? undefined : this.#finder.find(hash, (other) => this.#compareKey(other, key) === 0);
+    if (this.#last?.key === key) return this.#last;
+    const isSmall = this.#size < SMALL_SIZE;
+    // A new map, since one that is cleared keeps its old tables until a full collection. See `ChurnMap`.
+    if (this.#recent.size > (isSmall ? SMALL_SIZE : 0)) this.#recent = new Map();
+    this.#last = isSmall ? this.#recent.get(key) : undefined;
+    if (this.#last !== undefined) return this.#last;
+    this.#last = this.#search(key, isSmall ? undefined : hashKey(key));
+    if (isSmall) this.#recent.set(key, this.#last);
+    return this.#last;
+  }
+
+  #search(key: K, hash: number | undefined): Lookup<V> {
+    let row = hash === undefined ? undefined : this.#finder.find(hash);
+    if (row !== undefined && this.#compareKey(row, key) !== 0) row = undefined;
     const place = row === undefined ? this.order.search(key) : undefined;
     const next = place === undefined ? undefined : this.order.getRow(place);
     if (next !== undefined && this.#compareKey(next, key) === 0) {
       row = next;
       if (hash !== undefined) this.#finder.add(hash, row);
     }
-    // A new map, since one that is cleared keeps its old tables until a full collection. See `ChurnMap`.
-    if (this.#recent.size >= MAX_RECENT_LOOKUPS) this.#recent = new Map();
-    const lookup = { row, value: undefined, place, changeCount: this.order.changeCount };
-    this.#recent.set(key, lookup);
-    return lookup;
+    return { key, hash, row, value: undefined, place, changeCount: this.order.changeCount };
   }
 
   #findPlace(key: K, { place, changeCount }: Lookup<V>): Place {

@@ -1,11 +1,10 @@
-import { Column, type Row } from './column.ts';
+import type { Row } from './column.ts';
 
-/** A bucket fills one line of the processor's cache. An empty slot is 0. */
-const BUCKET_SLOTS = 8;
+/** A bucket fills one line of the processor's cache: eight pairs of a hash and its row plus 1. An empty pair has 0 there. */
+const BUCKET_WORDS = 16;
 const ROWS_PER_BUCKET = 3;
-/** A slot holds `tag * ROW_LIMIT + row + 1`, in the 53 bits of a number. The tag is a part of the hash. */
-const ROW_LIMIT = 2 ** 27;
-const TAG_MASK = 2 ** 26 - 1;
+/** A chunk has 2^10 buckets, which take 64 KiB. */
+const CHUNK_BITS = 10;
 
 /**
  * Finds most rows by the hash of their key, with a tenth of the cache misses of a search. It leaves a row out if its
@@ -14,69 +13,78 @@ const TAG_MASK = 2 ** 26 - 1;
  * It grows by one bucket at a time. Source: Litwin, "Linear hashing", VLDB 1980.
  */
 export class RowFinder {
-  readonly #slots = new Column();
+  readonly #chunks: Int32Array[] = [];
   #bucketCount = 1;
   #size = 0;
 
-  /** Returns a row with this hash for which `isWanted` holds, if it has one. */
-  find(hash: number, isWanted: (row: Row) => boolean): Row | undefined {
-    const start = this.#findBucket(hash);
-    const lowest = toSlot(hash, 0);
-    for (let index = start; index < start + BUCKET_SLOTS; index += 1) {
-      const row = this.#slots.get(index) - lowest;
-      if (row >= 0 && row < ROW_LIMIT - 1 && isWanted(row | 0)) return row | 0;
-    }
+  /** Returns the row that was added with this hash, if it has one. It may be that of another key. */
+  find(hash: number): Row | undefined {
+    const bucket = this.#findBucket(hash);
+    const words = this.#getChunk(bucket);
+    for (let index = getStart(bucket), end = index + BUCKET_WORDS; index < end; index += 2)
+      if (words[index] === hash && words[index + 1] !== 0) return (words[index + 1] as number) - 1;
     return undefined;
   }
 
-  /** Only for a row that `find` does not return. */
+  /** @param hash a signed 32-bit integer */
   add(hash: number, row: Row): void {
     if (this.#size >= ROWS_PER_BUCKET * this.#bucketCount) this.#split();
-    if (row < ROW_LIMIT - 1) this.#append(toSlot(hash, row), hash);
+    if (this.find(hash) === undefined) this.#append(hash, row);
   }
 
   delete(hash: number, row: Row): void {
-    const start = this.#findBucket(hash);
-    const slot = toSlot(hash, row);
-    for (let index = start; index < start + BUCKET_SLOTS; index += 1)
-      if (this.#slots.get(index) === slot) this.#empty(index);
+    if (this.#size === 0) return;
+    const bucket = this.#findBucket(hash);
+    const words = this.#getChunk(bucket);
+    for (let index = getStart(bucket), end = index + BUCKET_WORDS; index < end; index += 2)
+      if (words[index + 1] === row + 1) this.#empty(words, index);
   }
 
-  /** Returns the index of the bucket's first slot. */
   #findBucket(hash: number): number {
     const mask = -1 >>> Math.clz32(this.#bucketCount);
-    const bucket = hash & TAG_MASK & mask;
-    return BUCKET_SLOTS * (bucket < this.#bucketCount ? bucket : bucket & (mask >>> 1));
+    const bucket = hash & mask;
+    return bucket < this.#bucketCount ? bucket : bucket & (mask >>> 1);
   }
 
-  #append(slot: number, hash: number): void {
-    const start = this.#findBucket(hash);
-    let index = start;
-    while (index < start + BUCKET_SLOTS && this.#slots.get(index) !== 0) index += 1;
-    if (index === start + BUCKET_SLOTS) return;
-    this.#slots.set(index, slot);
-    this.#size += 1;
+  #getChunk(bucket: number): Int32Array {
+    if (bucket >>> CHUNK_BITS === this.#chunks.length)
+      this.#chunks.push(new Int32Array(BUCKET_WORDS << CHUNK_BITS));
+    return this.#chunks[bucket >>> CHUNK_BITS] as Int32Array;
   }
 
-  #empty(index: number): void {
-    this.#slots.set(index, 0);
+  #append(hash: number, row: Row): void {
+    const bucket = this.#findBucket(hash);
+    const words = this.#getChunk(bucket);
+    for (let index = getStart(bucket), end = index + BUCKET_WORDS; index < end; index += 2) {
+      if (words[index + 1] !== 0) continue;
+      words[index] = hash;
+      words[index + 1] = row + 1;
+      this.#size += 1;
+      return;
+    }
+  }
+
+  #empty(words: Int32Array, index: number): void {
+    words[index + 1] = 0;
     this.#size -= 1;
   }
 
   /** Adds a bucket, and moves its rows there from the one bucket that has held them. */
   #split(): void {
-    const start = this.#findBucket(this.#bucketCount);
+    const bucket = this.#findBucket(this.#bucketCount);
+    const words = this.#getChunk(bucket);
+    this.#getChunk(this.#bucketCount);
     this.#bucketCount += 1;
-    for (let index = start; index < start + BUCKET_SLOTS; index += 1) {
-      const slot = this.#slots.get(index);
-      const tag = Math.floor(slot / ROW_LIMIT);
-      if (slot === 0 || this.#findBucket(tag) === start) continue;
-      this.#empty(index);
-      this.#append(slot, tag);
+    for (let index = getStart(bucket), end = index + BUCKET_WORDS; index < end; index += 2) {
+      const hash = words[index] as number;
+      const row = (words[index + 1] as number) - 1;
+      if (row < 0 || this.#findBucket(hash) === bucket) continue;
+      this.#empty(words, index);
+      this.#append(hash, row);
     }
   }
 }
 
-function toSlot(hash: number, row: Row): number {
-  return (hash & TAG_MASK) * ROW_LIMIT + row + 1;
+function getStart(bucket: number): number {
+  return BUCKET_WORDS * (bucket & ((1 << CHUNK_BITS) - 1));
 }

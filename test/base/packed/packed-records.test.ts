@@ -163,13 +163,13 @@ test('the finder has nearly all rows, and leaves out only those of a crowded buc
     const finder = new RowFinder();
     for (const row of rows) finder.add(getHash(row), row);
     for (const row of rows) if (row % 5 === 0) finder.delete(getHash(row), row);
-    const found = rows.filter((row) => finder.find(getHash(row), (other) => other === row) === row);
+    const found = rows.filter((row) => finder.find(getHash(row)) === row);
     t.true(found.every((row) => row % 5 > 0));
     return found.length;
   };
   t.true(countFound((row) => hashText(`${row}`, 0)) > 3_800);
   t.is(
-    countFound(() => -1),
+    countFound((row) => row << 16),
     6,
   );
 });
@@ -178,6 +178,7 @@ test('keys with one hash are all found', (t) => {
   // A key of the reserved prefix has the hash of its rest.
   const names = ['', 'a'].flatMap((name) => [name, RESERVED_PREFIX + name]).map(key);
   const table = new PackedRecords();
+  for (let nth = 0; nth < 300; nth += 1) table.set(key(`${nth}`), createRecord(`${nth}`, null));
   for (const [index, name] of names.entries()) table.set(name, createRecord(name, `${index}`));
   t.deepEqual(
     names.map((name) => table.get(name)?.value),
