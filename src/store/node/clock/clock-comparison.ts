@@ -187,14 +187,20 @@ export class ClockComparison {
     const { self } = this.#view;
     const owners = this.#owners;
     this.#samples.set(self, { skew: 0, takenAt: now });
-    const samples = owners.flatMap((owner) => this.#samples.get(owner) ?? []);
+    // Loops, since this runs for every reply, and `flatMap` is several times slower.
+    const samples: Sample[] = [];
+    for (const owner of owners) {
+      const sample = this.#samples.get(owner);
+      if (sample !== undefined) samples.push(sample);
+    }
     const majority = majorityOf(owners.length);
     // A dead owner must not confirm both sides of a later disagreement.
-    const disputedAt = Math.max(...samples.filter(({ skew }) => skew !== 0).map(({ takenAt }) => takenAt));
+    let disputedAt = -Infinity;
+    for (const { skew, takenAt } of samples) if (skew !== 0) disputedAt = Math.max(disputedAt, takenAt);
     const recentTicks = this.#recentTicks;
-    const agreedAt = samples
-      .filter(({ skew, takenAt }) => skew === 0 && takenAt >= disputedAt - recentTicks)
-      .map(({ takenAt }) => takenAt);
+    const agreedAt: number[] = [];
+    for (const { skew, takenAt } of samples)
+      if (skew === 0 && takenAt >= disputedAt - recentTicks) agreedAt.push(takenAt);
     // An owner that has not replied yet may have kept the cluster's time.
     const isEarly =
       this.#awaitsTime(now) &&

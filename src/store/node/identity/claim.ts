@@ -256,13 +256,13 @@ export class Claim {
     isOutdated: boolean,
     effects: Effects,
   ): void {
-    const message: IdentityMessage = {
-      kind: 'claim',
-      claimant: this.#process,
-      ...(predecessor === undefined ? {} : { predecessor }),
-      ...(isOutdated ? { relearns: true } : {}),
-      logLength,
-    };
+    const claimant = this.#process;
+    // A spread is slow, and the regular report needs none.
+    const claim: IdentityMessage =
+      predecessor === undefined
+        ? { kind: 'claim', claimant, logLength }
+        : { kind: 'claim', claimant, predecessor, logLength };
+    const message: IdentityMessage = isOutdated ? { ...claim, relearns: true } : claim;
     this.#log.sendWhenDurable({ to, message }, effects);
   }
 }
