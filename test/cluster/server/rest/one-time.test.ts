@@ -4,6 +4,7 @@ import { nodeId } from '../../../../src/base/model/ids.ts';
 import type { Operation } from '../../../../src/base/model/operation.ts';
 import { computeEtag } from '../../../../src/cluster/server/rest/etag.ts';
 import { KvRoutes } from '../../../../src/cluster/server/rest/kv.ts';
+import { ReadBudget } from '../../../../src/cluster/server/runtime/read-budget.ts';
 import { RequestQueue } from '../../../../src/cluster/server/runtime/request-queue.ts';
 import type { ReplyHandler } from '../../../../src/cluster/server/runtime/runtime.ts';
 
@@ -22,7 +23,7 @@ class SlowReadQueue extends RequestQueue {
 }
 
 test('a conditional write has one timeout for its read and its write', async (t) => {
-  const requestQueue = new SlowReadQueue(() => undefined, TIMEOUT_MS);
+  const requestQueue = new SlowReadQueue(() => undefined, TIMEOUT_MS, new ReadBudget(1, 1));
   const kv = new KvRoutes({
     requestQueue,
     keySpaces: { explainMissingKey: () => undefined },
